@@ -79,7 +79,7 @@ const helm = object('How the chart is rendered.', {
       'Values files in the source, or in valuesSource; later entries override earlier ones, and valuesFrom overrides them.',
       object('A values file.', {
         path: string(
-          'Path of the file, relative to the root of the source, or else to a packaged chart.',
+          'Path of the file, relative to the root of the source. In a packaged chart, it begins with the chart’s name, which only an optional file needs.',
           1024,
           { minLength: 1 },
         ),

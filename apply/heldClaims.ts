@@ -6,7 +6,7 @@ import { hasContainers } from '../engine/objects/podSpec.ts';
 import type { DeletionEntry } from '../engine/plan/deletion.ts';
 import { claimsIn, isClaim } from '../engine/plan/successors.ts';
 import { PODS } from '../kube/resource.ts';
-import { isConflict, isForbidden, isNotFound, unless } from '../kube/transport/errors.ts';
+import { isConflict, isForbidden, isNotFound, KubeError, unless } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import type { DeletionScope } from './deletionScope.ts';
 import { readLive } from './ownership.ts';
@@ -27,7 +27,8 @@ export async function ordersOfMounted<E extends DeletionEntry>(
   );
   const orders = new Map<E, number>();
   const raise = async (workload: E): Promise<void> => {
-    const live = await readLive(cluster, workload).catch(unless(isForbidden));
+    // Its own deletion reports why it cannot be read, which must not hold up the earlier ones.
+    const live = await readLive(cluster, workload).catch(unless((error) => error instanceof KubeError));
     for (const claim of before(workload).filter(({ name }) => live && claimsIn(live).includes(name)))
       orders.set(claim, Math.max(workload.deleteOrder ?? 0, orders.get(claim) ?? -Infinity));
   };

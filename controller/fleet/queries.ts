@@ -20,6 +20,8 @@ interface Asked {
   isAsking: boolean;
   /** When its results were last used. */
   usedMs: number;
+  /** When a signal that decides has last used them. */
+  neededMs: number;
 }
 
 export interface QueriesOptions {
@@ -43,11 +45,13 @@ export class Queries {
   /**
    * The last results. Asks again if they are old; the Fleet is woken by the answer.
    * @param fleet key of the Fleet
+   * @param isNeeded false for a signal that is only observed
    */
   resultsOf(
     fleet: string,
     query: string,
     { server, join = {}, scope }: Prometheus,
+    isNeeded = true,
   ): Results | { why: string; isAsking: boolean } {
     const labels = scope === 'Fleet' ? [] : Object.keys(join);
     const id = JSON.stringify([fleet, server, query, labels]);
@@ -58,8 +62,10 @@ export class Queries {
       askedMs: -Infinity,
       isAsking: false,
       usedMs: nowMs,
+      neededMs: -Infinity,
     };
     asked.usedMs = nowMs;
+    if (isNeeded) asked.neededMs = nowMs;
     this.#asked.set(id, asked);
     if (!asked.isAsking && nowMs - asked.askedMs >= EVERY_MS)
       void this.#ask(asked, { fleet, server, query, labels });
@@ -73,7 +79,7 @@ export class Queries {
   }
 
   /**
-   * Time since the oldest answer for a Fleet; 0 if it has no query. Forgets queries that it no longer uses.
+   * Time since the oldest answer that a Fleet needs; 0 if it needs none. Forgets queries that it no longer uses.
    * @param usedMs since when it has asked for all results that it uses
    */
   ageMs(fleet: string, usedMs: number): number {
@@ -81,7 +87,7 @@ export class Queries {
     for (const [id, asked] of this.#asked) {
       if (!isOf(fleet, id)) continue;
       if (asked.usedMs < usedMs) this.#asked.delete(id);
-      else oldestMs = Math.min(oldestMs, asked.answeredMs);
+      else if (asked.neededMs >= usedMs) oldestMs = Math.min(oldestMs, asked.answeredMs);
     }
     return oldestMs === Infinity ? 0 : performance.now() - oldestMs;
   }

@@ -31,8 +31,9 @@ export function signalValues(
   const evaluate = (text: string, object: KubeObject) => expressions.evaluate(text, object, namespace);
   /** The series of a member; undefined if they are not known. */
   const joined = (signal: FleetSignal, query: string, prometheus: Prometheus) => {
-    const results = queries.resultsOf(`${namespace}/${name}`, query, prometheus);
-    if ('why' in results && signal.onBreach !== 'Observe') {
+    const isNeeded = signal.onBreach !== 'Observe';
+    const results = queries.resultsOf(`${namespace}/${name}`, query, prometheus, isNeeded);
+    if ('why' in results && isNeeded) {
       found.unanswered ??= `${signal.name}: ${results.why}`;
       found.isAsking ||= results.isAsking;
     }

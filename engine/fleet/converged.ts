@@ -53,14 +53,15 @@ export function convergedOf(situation: Situation): Observation | undefined {
 /** It begins the stored message, which so tells whether the rollback was announced. */
 const UNDONE = 'After a rollback, ';
 
-/** An event if members have just rolled a completed version back by themselves, as with pods that crash later. */
+/** An event if members have just rolled a completed version back by themselves, as with pods that crash later, or run it again. */
 export function undoneEvents(situation: Situation, converged: Observation | undefined): Write[] {
   const rollout = currentRollout(situation);
   const before = conditionOf(situation.fleet.status?.conditions, 'Converged');
-  if (rollout === undefined || converged?.message.startsWith(UNDONE) !== true) return [];
-  if (before?.message.startsWith(UNDONE) === true) return [];
-  const message = `${rollout.metadata.name}: ${converged.message}`;
-  return [{ do: 'event', type: 'Warning', reason: 'RolloutUndone', message, rollout }];
+  if (rollout === undefined || converged === undefined) return [];
+  const event = { do: 'event', message: `${rollout.metadata.name}: ${converged.message}`, rollout } as const;
+  if (before?.message.startsWith(UNDONE) === true)
+    return converged.reason === 'Completed' ? [{ ...event, type: 'Normal', reason: 'RolloutCompleted' }] : [];
+  return converged.message.startsWith(UNDONE) ? [{ ...event, type: 'Warning', reason: 'RolloutUndone' }] : [];
 }
 
 /** The members whose pods do not run the version, although the rollout has not left them behind. */

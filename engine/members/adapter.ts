@@ -72,6 +72,8 @@ export interface VersionSlot {
   prefix: string;
   /** Whether `path` is an item of a list. */
   isItem?: boolean;
+  /** Further fields that get the same value. */
+  others?: readonly string[];
 }
 
 /** All that Fleets know about one kind of members. */
@@ -84,7 +86,7 @@ export interface MemberAdapter {
   /** @returns undefined if the object has no place for a version */
   slotOf: (
     object: KubeObject,
-    members: Pick<MembersSpec, 'versionPath' | 'container'>,
+    members: Pick<MembersSpec, 'versionPath' | 'container' | 'sameImage'>,
   ) => VersionSlot | undefined;
   /** @returns why the object cannot be changed, or the patch */
   patch: (object: KubeObject, members: MembersSpec, change: MemberChange) => MemberPatch;

@@ -31,6 +31,11 @@ export function slotPatch(
   return { op: isItem ? 'replace' : 'add', path, value };
 }
 
+/** The same for all fields of a slot. */
+export function slotPatches(slot: VersionSlot, version: string): ReturnType<typeof slotPatch>[] {
+  return [slot.path, ...(slot.others ?? [])].map((path) => slotPatch({ ...slot, path }, version));
+}
+
 /**
  * Writes the version at `versionPath`, with some metadata.
  * @param metadata its uid or resourceVersion is a precondition

@@ -7,19 +7,19 @@ import { isOfKind } from '../../api/fleet/memberKind.ts';
 /** The part of `spec.members` that says where members have their version. */
 export type VersionPlace = Pick<
   MembersSpec,
-  'apiVersion' | 'kind' | 'versionPath' | 'observedVersionPath' | 'container'
+  'apiVersion' | 'kind' | 'versionPath' | 'observedVersionPath' | 'container' | 'sameImage'
 >;
 
 /** The slot of an object that is written, and the version that it had before. */
 export type Slots = Readonly<Record<string, VersionSlot & { before: string | undefined }>>;
 
 export function versionPlaceOf(members: MembersSpec): VersionPlace {
-  const { apiVersion, kind, versionPath, observedVersionPath, container } = members;
-  return defined({ apiVersion, kind, versionPath, observedVersionPath, container });
+  const { apiVersion, kind, versionPath, observedVersionPath, container, sameImage } = members;
+  return defined({ apiVersion, kind, versionPath, observedVersionPath, container, sameImage });
 }
 
-export function placeKey({ versionPath = '', container = '' }: VersionPlace): string {
-  return `${container} ${versionPath}`;
+export function placeKey({ versionPath = '', container = '', sameImage = false }: VersionPlace): string {
+  return `${container} ${versionPath} ${sameImage}`;
 }
 
 /** Longer texts are no versions and no names of images. */

@@ -2,7 +2,6 @@ import type { KubeObject } from '../../api/object.ts';
 import { assess } from '../health/assess.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { textAt, valueAt } from '../objects/pointer.ts';
-import { isMap } from '../objects/value.ts';
 import type { MemberAdapter, MembersSpec, VersionSlot } from './adapter.ts';
 import { markOf, tagOf } from './field.ts';
 import { podCountsOf } from './pods.ts';
@@ -34,17 +33,10 @@ export const WORKLOAD_MEMBERS: MemberAdapter = {
     const slot = imageSlotOf(object, members);
     if (slot === undefined)
       return { refused: `${withoutTag(members)}: correct spec.members.container, or the selector` };
-    const isChosen = (container: unknown): boolean =>
-      textAt(container, '/name') === members.container ||
-      (members.sameImage === true && tagOf(textAt(container, '/image') ?? '').prefix === slot.prefix);
-    const lists = ['containers', 'initContainers'].flatMap((field) => {
-      const chosen = listAt(object, ['spec', 'template', 'spec', field]).filter(isChosen);
-      const images = chosen.map((one) => ({
-        name: textAt(one, '/name'),
-        image: slot.prefix + change.version,
-      }));
-      return images.length === 0 ? [] : [[field, images] as const];
-    });
+    const lists = [...Map.groupBy(containersFor(object, members, slot), ({ field }) => field)].map(
+      ([field, chosen]) =>
+        [field, chosen.map(({ name }) => ({ name, image: slot.prefix + change.version }))] as const,
+    );
     return {
       type: 'strategic',
       patch: { metadata: markOf(object, change), spec: { template: { spec: Object.fromEntries(lists) } } },
@@ -56,13 +48,44 @@ function withoutTag({ container = '' }: MembersSpec): string {
   return `it has no container ${container} with an image tag`;
 }
 
-function imageSlotOf(
+type Place = Pick<MembersSpec, 'container' | 'sameImage'>;
+
+function imageSlotOf(object: KubeObject, place: Place): VersionSlot | undefined {
+  const main = containersIn(object).find(
+    ({ field, name }) => field === 'containers' && name === place.container,
+  );
+  if (main?.image === undefined) return undefined;
+  const slot = { ...tagOf(main.image), path: main.path, below: [] };
+  const others = containersFor(object, place, slot).flatMap(({ path }) => (path === main.path ? [] : path));
+  return others.length === 0 ? slot : { ...slot, others };
+}
+
+interface Container {
+  field: string;
+  name: string | undefined;
+  image: string | undefined;
+  /** Of its image. */
+  path: string;
+}
+
+function containersIn(object: KubeObject): Container[] {
+  return ['containers', 'initContainers'].flatMap((field) =>
+    listAt(object, ['spec', 'template', 'spec', field]).map((one, index) => ({
+      field,
+      name: textAt(one, '/name'),
+      image: textAt(one, '/image'),
+      path: `/spec/template/spec/${field}/${index}/image`,
+    })),
+  );
+}
+
+/** Those that get the version. */
+function containersFor(
   object: KubeObject,
-  { container }: Pick<MembersSpec, 'container'>,
-): VersionSlot | undefined {
-  const containers = listAt(object, ['spec', 'template', 'spec', 'containers']);
-  const index = containers.findIndex((one) => isMap(one) && one['name'] === container);
-  const image = valueAt(containers[index], '/image');
-  if (typeof image !== 'string') return undefined;
-  return { ...tagOf(image), path: `/spec/template/spec/containers/${index}/image`, below: [] };
+  { container, sameImage = false }: Place,
+  { prefix }: VersionSlot,
+): Container[] {
+  return containersIn(object).filter(
+    ({ name, image = '' }) => name === container || (sameImage && tagOf(image).prefix === prefix),
+  );
 }

@@ -7,10 +7,13 @@ import { isMap } from '../objects/value.ts';
  * A key may be part of a secret: YAML makes one of `{password:hunter2}`, and kustomize of each line of an env file. A diff, and the error
  * of the API server, would show it.
  */
-export function refuseInvalidKeys(sources: readonly SourceObject[], problems: Problems): void {
-  for (const { object, where, madeBy } of sources) {
+export function refuseInvalidKeys(
+  sources: readonly SourceObject[],
+  { isGenerated }: { isGenerated: boolean },
+  problems: Problems,
+): void {
+  for (const { object, where } of sources) {
     const { apiVersion, kind, data, stringData } = object;
-    const isGenerated = madeBy === 'kustomize';
     const mayBeSecret = apiVersion === 'v1' && (kind === 'Secret' || (kind === 'ConfigMap' && isGenerated));
     if (!mayBeSecret || ![data, stringData].some(hasInvalidKey)) continue;
     const advice = isGenerated

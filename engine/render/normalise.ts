@@ -61,6 +61,6 @@ function foldStringData(secret: KubeObject, where: string, problems: Problems): 
 
 function defaultProtocol(object: unknown, ports: readonly string[]): void {
   for (const port of listAt(object, ports)) {
-    if (isMap(port) && (port['protocol'] ?? '') === '') port['protocol'] = 'TCP';
+    if (isMap(port)) port['protocol'] ??= 'TCP';
   }
 }

@@ -72,7 +72,10 @@ function clean(value: unknown, name: string, rules: NullRules): unknown {
   for (const [field, before] of Object.entries(value)) {
     if (rules.isOpaque(field, name, before)) continue;
     const isUnset = before === null && !rules.maps.has(name);
-    const after = isUnset ? undefined : clean(before, field, rules);
+    // The API server reads it as TCP, but server-side apply takes it for another port.
+    const isEmptyProtocol =
+      before === '' && field === 'protocol' && name === 'ports' && rules === OF_KUBERNETES;
+    const after = isUnset ? undefined : isEmptyProtocol ? 'TCP' : clean(before, field, rules);
     if (after === before) continue;
     if (result === value) result = { ...value };
     if (isUnset) Reflect.deleteProperty(result, field);

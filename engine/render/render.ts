@@ -75,7 +75,7 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const mayBeEmpty = options.allowEmpty === true || own.length < found.length || all.some(isSyncHookOfChart);
   const read = withoutRepeated(adoptCharts(all, warnings), run);
   const sources = mutated(read, run);
-  refuseInvalidKeys(sources, problems);
+  refuseInvalidKeys(sources, { isGenerated: texts.some(({ madeBy }) => madeBy === 'kustomize') }, problems);
   refuseCiphertext(
     sources,
     final.some(({ text }) => text.includes(CIPHERTEXT)),

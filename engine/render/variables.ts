@@ -62,8 +62,10 @@ export function substitute(file: TextFile, substitution: Substitution, problems:
 }
 
 /** Without quotes, YAML reads such a password or color as an anchor, a tag or a comment, and so as an empty value. */
-const VANISHING = /^(?:(?:&|!(?!!))\S+|#\S.*)$/;
-const CUT = /^[^\n"'#]+ #.*$/;
+const VANISHING = /^(?:(?:&|!(?!!))\S+|#\S.*)\n?$/;
+/** These lose a part. Correcting that could change a password that is in use. */
+const AT_START = /^(?:[&#]|!(?!!))\S.*\n?$/;
+const CUT = /^[^\n"'#]+ #.*\n?$/;
 
 type Finding = { what: string; remedy: string };
 
@@ -84,13 +86,14 @@ function replaced(
   const comments = commentsIn(text);
   let scalars: PlainScalar[] | undefined;
   const asYaml = (value: string, { start, end }: Span): string => {
-    if (!VANISHING.test(value) && !CUT.test(value)) return value;
+    if (!AT_START.test(value) && !CUT.test(value)) return value;
     const scalar = (scalars ??= plainScalarsIn(text)).find((one) => one.start <= start && end <= one.end);
-    if (scalar?.start === start && scalar.end === end && scalar.isValue && VANISHING.test(value))
-      return JSON.stringify(value);
-    if (scalar !== undefined && CUT.test(value))
+    if (scalar === undefined) return value;
+    if (scalar.start === start && scalar.end === end && scalar.isValue && VANISHING.test(value))
+      return JSON.stringify(value.trimEnd());
+    if (CUT.test(value) || scalar.start === start)
       warnings?.push(
-        `${path}: the value of ${quote(text.slice(start, end))} ends at its " #", which begins a comment: put quotes around the reference`,
+        `${path}: YAML reads a part of the value of ${quote(text.slice(start, end))} as a comment, a tag or an anchor: put quotes around the reference`,
       );
     return value;
   };

@@ -85,15 +85,18 @@ export function standingOf(release: Release, { reason, message }: Reported): Sta
 
 /** Whether a new version has not begun, so that the health is that of the one before. */
 export function isQueued(reason: string | undefined): boolean {
-  return (
-    reason === 'WaitingForSync' || reason === 'WaitingForDependency' || reason === 'WaitingForClusterWave'
-  );
+  return reason === 'WaitingForSync' || reason === 'WaitingForDependency';
 }
 
 /** Waiting is normal and pages nobody, so it must not hide that the running version is broken. */
 function hiddenBy(reason: ReadyReason, release: Release): ReturnType<typeof illnessOf> {
   const illness = illnessOf(release);
-  return reason === 'WaitingForSync' || (isQueued(reason) && illness === 'Degraded') ? illness : undefined;
+  const { lastAttempted, lastSuccessful } = release.status ?? {};
+  // While a render that is not applied waits for its wave, the health is not read again.
+  const isHeld = reason === 'WaitingForClusterWave' && lastAttempted?.renderRef === lastSuccessful?.renderRef;
+  return reason === 'WaitingForSync' || ((isQueued(reason) || isHeld) && illness === 'Degraded')
+    ? illness
+    : undefined;
 }
 
 /** The worst health of the applied objects; undefined if all are healthy. */

@@ -738,7 +738,7 @@ spec:
                             properties:
                               path:
                                 type: string
-                                description: Path of the file, relative to the root of the source, or else to a packaged chart.
+                                description: Path of the file, relative to the root of the source. In a packaged chart, it begins with the chart’s name, which only an optional file needs.
                                 minLength: 1
                                 maxLength: 1024
                               optional:

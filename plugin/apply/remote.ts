@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type { Content, Release, Source } from '../../api/release.ts';
+import { defined } from '../../engine/objects/value.ts';
 import { isKustomizationFile } from '../../engine/render/kustomization.ts';
 import { NONE_IS_READ, treeOf } from '../../source/read/tree.ts';
 import type { Flags } from '../cli/flags.ts';
@@ -19,7 +20,8 @@ export function remoteSource(flags: Flags, before: Source): Source {
     return { http: { url: flags.chart, ...(known && { secretRef: known }), ...secret } };
   }
   const { chart, version, manifest } = withVersionSplit(flags);
-  if (manifest !== undefined) return { oci: { ...manifest, ...secret } };
+  const access = accessTo(chart, before);
+  if (manifest !== undefined && branch === undefined) return { oci: { ...manifest, ...access, ...secret } };
   const isExact = version !== undefined && /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(version);
   if (chart !== undefined || (git === undefined && before.chart !== undefined)) {
     if (branch !== undefined) throw usageProblem('a chart has no branch', 'use --version');
@@ -27,7 +29,15 @@ export function remoteSource(flags: Flags, before: Source): Source {
     const old = exact === undefined ? { semver: range } : { version: exact };
     const wanted = version === undefined ? old : isExact ? { version } : { semver: version };
     const pinned = digest !== undefined && (version ?? exact) === exact && { digest };
-    return { chart: { ...kept, ...wanted, ...pinned, ...secret } };
+    return {
+      chart: {
+        ...kept,
+        ...wanted,
+        ...pinned,
+        ...(access.secretRef && { secretRef: access.secretRef }),
+        ...secret,
+      },
+    };
   }
   const repository = git === undefined || git === before.git?.url ? before.git : gitAt(git, before.git);
   if (repository === undefined) {
@@ -50,6 +60,17 @@ export function remoteSource(flags: Flags, before: Source): Source {
   };
 }
 
+/** How a chart was reached before, whether by a version or by a digest. */
+function accessTo(
+  address: string | undefined,
+  { chart, oci }: Source,
+): Pick<NonNullable<Source['oci']>, 'secretRef' | 'insecure'> {
+  const before =
+    chart === undefined ? oci : { ...chart, url: `${chart.url}/${chart.name}`, insecure: undefined };
+  if (before === undefined || before.url !== address) return {};
+  return defined({ secretRef: before.secretRef, insecure: before.insecure });
+}
+
 function isArchiveUrl(address: string): boolean {
   return /^https?:\/\/[^?]+\.(?:tgz|tar\.gz)(?:\?|$)/.test(address);
 }
@@ -64,7 +85,7 @@ function withVersionSplit({ chart, version }: Flags): ChartAddress {
     /^(oci:\/\/.+\/[^/:@]+)(?::([\w.+-]+))?(?:@(sha256:\w+))?$/.exec(chart ?? '') ?? [];
   if (url === undefined) return { chart, version };
   const own = tag?.replace('_', '+');
-  if (own !== undefined && (version ?? own) !== own)
+  if ((own ?? digest) !== undefined && (version ?? own) !== own)
     throw usageProblem('--chart and --version name different versions', 'remove one of them');
   return { chart: url, version: own ?? version, ...(digest !== undefined && { manifest: { url, digest } }) };
 }

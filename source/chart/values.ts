@@ -9,7 +9,7 @@ export type ValuesFiles = NonNullable<NonNullable<Content['helm']>['valuesFiles'
 
 /**
  * Reads `helm.valuesFiles`. A file that has an entry of its own is read there, and not where a pattern matches it.
- * @param packaged the folder of a packaged chart, in which a path is also looked for
+ * @param packaged the folder of a packaged chart, in which a required file is also looked for. Finding an optional one there would change a released render
  * @throws RenderError, SourceError
  */
 export async function valuesFilesIn(
@@ -28,7 +28,8 @@ export async function valuesFilesIn(
     const find = (one: string): string[] =>
       glob ? matching(tree, one) : tree.kindOf(one) === 'file' ? [one] : [];
     const atRoot = find(wanted);
-    const found = atRoot.length > 0 || packaged === '' ? atRoot : find(posix.join(packaged, wanted));
+    const found =
+      atRoot.length > 0 || optional || packaged === '' ? atRoot : find(posix.join(packaged, wanted));
     if (found.length > 0 || optional) return found.filter((one) => !glob || !named.has(one));
     throw problem(
       where,

@@ -6,7 +6,7 @@ import type { Access } from '../review/access.ts';
 import type { PatchOperation, WantedAnnotations } from '../review/jsonPatch.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
-import { slotPatch } from '../../engine/members/field.ts';
+import { slotPatches } from '../../engine/members/field.ts';
 import { placeKey } from '../../engine/members/versionPatch.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 
@@ -57,14 +57,14 @@ export async function versionPatch(
   if (wanted === undefined || !(await access.mayWrite(wanted.fleet, request)))
     return { patch: [], warnings: [] };
   const { fleet, patch, kept } = wanted;
-  if (kept === undefined) return { patch: [patch], warnings: [] };
+  if (kept === undefined) return { patch, warnings: [] };
   if (request.object !== undefined && (await isLeftOut(fleet, request.object)))
     return { patch: [], warnings: [] };
   const { name, namespace = '' } = fleet.metadata;
   const warning = (await access.mayRead(request, { ...RESOURCES.Fleet, namespace, name }))
     ? `Fleet ${name} sets it. Leave it out of this manifest, and use: kubectl convoy fleet set-version ${name} VERSION -n ${namespace}. For this member alone, annotate it with ${FLEET_HOLD}`
     : 'a Fleet sets it. Leave it out of this manifest';
-  return { patch: [patch], warnings: [`the version stays ${kept}: ${warning}`] };
+  return { patch, warnings: [`the version stays ${kept}: ${warning}`] };
 }
 
 /** Only the metadata of the member is known here. The status of the Fleet has the verdict on the rest, a moment later. */
@@ -82,7 +82,7 @@ async function isLeftOut({ spec, status }: Fleet, member: KubeObject): Promise<b
 
 interface WantedVersion {
   fleet: Fleet;
-  patch: PatchOperation;
+  patch: PatchOperation[];
   /** The version that stays, if the request names another one. */
   kept?: string;
 }
@@ -101,10 +101,10 @@ function wantedVersion(
     const version = fleets.versionOf(fleet, object);
     return version === undefined || version === slot.version
       ? undefined
-      : { fleet, patch: slotPatch(slot, version) };
+      : { fleet, patch: slotPatches(slot, version) };
   }
   const { before, version } = slot;
   const isMember = fleet.status?.version !== undefined && fleets.keeperOf(oldObject, namespace) === fleet;
   if (!isMember || before === undefined || before === version) return undefined;
-  return { fleet, patch: slotPatch(slot, before), ...(version !== undefined && { kept: before }) };
+  return { fleet, patch: slotPatches(slot, before), ...(version !== undefined && { kept: before }) };
 }

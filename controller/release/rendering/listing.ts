@@ -28,8 +28,8 @@ export async function listObjects(
   const { plan, rendered, inventory, store } = current;
   inventory.confirmAdoptions(run.release.status, rendered.renderRef);
   const adopted = await existingData(run, current);
-  listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
   inventory.keep(rendered.skipped);
+  listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
   for (const key of adopted) inventory.adopted(key);
   if (isAhead)
     for (const entry of objectsOfPlan(plan).flatMap(({ key }) => inventory.get(key) ?? []))

@@ -15,14 +15,15 @@ export function statusWrites(before: FleetRollout, status: FleetRolloutStatus): 
 
 function reasonOf(
   before: FleetRolloutStatus | undefined,
-  { state, mode, canary, waiting, wave }: FleetRolloutStatus,
+  { state, mode, canary, waiting }: FleetRolloutStatus,
 ): RolloutEvent | undefined {
   if (state === 'Running') {
     if (before?.state === undefined) return 'RolloutStarted';
     const isPlanned = before.mode === 'CanaryFirst' && canary?.skippedBy === undefined;
     if (before.mode !== mode && !isPlanned) return 'RolloutExpedited';
     if (before.state === 'Paused') return 'RolloutResumed';
-    const isKnown = before.waiting?.for === 'Approval' && before.wave === wave;
+    // The message names the wave.
+    const isKnown = before.waiting?.message === waiting?.message;
     return waiting?.for === 'Approval' && !isKnown ? 'RolloutAwaitsApproval' : undefined;
   }
   return state === undefined || state === before?.state ? undefined : `Rollout${state}`;

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/object.ts';
 import { memberOf, runs } from '../../../engine/fleet/members/member.ts';
 import { adapterOf } from '../../../engine/members/adapters.ts';
 import { reportIn } from '../../../engine/members/resource.ts';
-import { slotPatch } from '../../../engine/members/field.ts';
+import { slotPatch, slotPatches } from '../../../engine/members/field.ts';
 import type { Report } from '../../../engine/reports/combine.ts';
 
 const selector = { matchLabels: { app: 'a' } };
@@ -238,5 +238,9 @@ test.for([
   expect(adapterOf(members).patch(object, members, { version: '2' })).toHaveProperty(
     'patch.spec.template.spec',
     expected,
+  );
+  const slot = adapterOf(members).slotOf(object, members);
+  expect(slot && slotPatches(slot, '2').map(({ path }) => path.slice('/spec/template/spec/'.length))).toEqual(
+    ['containers/0/image', ...(sameImage ? ['containers/1/image', 'initContainers/0/image'] : [])],
   );
 });

@@ -158,4 +158,11 @@ test('A member that rolls a completed version back by itself is announced once',
   expect(world.events.filter((event) => event.startsWith('RolloutUndone'))).toEqual([
     expect.stringContaining('own/own-0'),
   ]);
+  world.behaviour = () => ({});
+  world.members.delete('own-0');
+  world.run(HOUR);
+  expect(world.events.slice(-2)).toEqual([
+    expect.stringMatching(/^RolloutUndone/),
+    expect.stringMatching(/^RolloutCompleted/),
+  ]);
 });

@@ -248,7 +248,9 @@ export class World extends FleetServer {
             reason: healthy ? 'AllHealthy' : 'Degraded',
           },
         ],
-        ...(fails === 'RolledBack' && { rollout: { state: fails, startedAt: at } }),
+        ...(fails === 'RolledBack' && {
+          rollout: { state: fails, startedAt: at, renderRef: '', message: '' },
+        }),
         ...(attempt !== undefined && {
           sync: { recent: [{ id: attempt, force: false, at, result: fails ?? 'Applied' }] },
         }),

@@ -148,17 +148,26 @@ describe('A value with a sign of YAML', () => {
 
   test.each([
     ['a: |\n  b: ${v}\n', '!Bang55'],
-    ['a: ${v} text', '&anchor'],
-    ['a:\n  ${v}\n', '#off'],
     ['a: ${v}', '!!null'],
     ['a: "${v}"', 'x #y'],
   ])('in %j, %s is inserted as it is', (text, value) => {
     expect(inserted(text, value)).toMatchObject({ text: text.replace('${v}', value), warnings: [] });
   });
 
-  test('that a comment cuts causes a warning without it', () => {
-    expect(inserted('a: ${v}', 'hunter #2').warnings).toEqual([
-      expect.stringMatching(/^(?!.*hunter).*put quotes around/),
-    ]);
+  test('does not vanish with the line break of echo', () => {
+    expect(inserted('a: ${v}', '!Bang\n').text).toBe('a: "!Bang"');
+  });
+
+  test.each([
+    ['a: ${v}', 'hunter #2'],
+    ['a: ${v}', '!hunter two'],
+    ['a:\n  ${v}', '!hunter'],
+    ['a: ${v}x', '#hunter'],
+    ['a: !!str ${v}', '#hunter'],
+  ])('in %j, %s causes a warning that does not show it', (text, value) => {
+    expect(inserted(text, value)).toMatchObject({
+      text: text.replace('${v}', value),
+      warnings: [expect.stringMatching(/^(?!.*hunter).*put quotes around/)],
+    });
   });
 });

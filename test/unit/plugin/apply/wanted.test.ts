@@ -237,6 +237,16 @@ test.for<[string, ReleaseSpec['source'], object]>([
     { chart: { ...CHART, version: '2.0.0' } },
   ],
   [
+    `--chart ${CHART.url}/shop@sha256:1`,
+    { chart: { ...CHART, version: '1.0.0', secretRef } },
+    { oci: { url: `${CHART.url}/shop`, digest: 'sha256:1', secretRef } },
+  ],
+  [
+    `--chart ${CHART.url}/shop:2.0.0`,
+    { oci: { url: `${CHART.url}/shop`, digest: 'sha256:1', secretRef } },
+    { chart: { ...CHART, version: '2.0.0', secretRef } },
+  ],
+  [
     '--git git@mirror.example:shop',
     { git: { ...GIT, tag: 'v1', secretRef } },
     { git: { url: 'git@mirror.example:shop', tag: 'v1' } },

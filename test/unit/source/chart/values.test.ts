@@ -148,6 +148,6 @@ test.each(['hunter2hunter2', '90817263', '{hunter2hunter2,b}'])(
 test.each(['values-prod.yaml', 'shop/values-prod.yaml'])('A packaged chart has its %s', async (path) => {
   const files = Object.entries({ ...CHART, 'values-prod.yaml': 'stage: prod' });
   const packaged = Object.fromEntries(files.map(([name, text]) => [`shop/${name}`, text]));
-  const helm = { valuesFiles: [{ path, optional: true }] };
+  const helm = { valuesFiles: [{ path }] };
   expect(parse(await built(packaged, { type: 'helm', helm }))).toEqual(await byHelm('stage: prod', []));
 });
