@@ -93,7 +93,7 @@ const SCENARIOS: readonly Scenario[] = [
   },
 ];
 
-test.each(sized({ short: SCENARIOS.filter(({ name }) => !name.endsWith(' sync')), long: SCENARIOS }))(
+test.each(sized({ short: SCENARIOS.slice(0, 1), long: SCENARIOS }))(
   '$name ends in the same state no matter after which write the controller is killed',
   async (scenario) => {
     const undisturbed = await play(scenario, Infinity);

@@ -71,7 +71,7 @@ test('A folder is rolled out, a broken version is taken back, and delete leaves 
   expect(await objects()).toEqual({});
 });
 
-test('Between commands, the health is that of now', async () => {
+test('Between commands, the health is that of now', LONG_ONLY, async () => {
   await ends(0, apply('-f', await version(1)));
   const get = ['release', 'get', '-n', namespace()];
   expect(await ends(0, convoy(get))).toMatch(/app +True [^]*--local last ran at 20/);

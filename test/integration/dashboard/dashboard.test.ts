@@ -145,7 +145,7 @@ test('The overview lists what needs somebody first, and finds Releases by name',
   await page.getByRole('heading', { name: 'Its object is applied. Health is not checked.' }).waitFor();
 });
 
-test('Going back in the dialog makes the same change as the command that it shows', async () => {
+test('Going back in the dialog makes the same change as the command that it shows', LONG_ONLY, async () => {
   await troubled();
   const page = await open(await pages.start(), pathOf());
   await page.getByRole('button', { name: 'Go back to #1…' }).click();

@@ -93,16 +93,20 @@ test('The installed webhook rejects an invalid Release, and gives an object of a
     .toMatchObject({ 'convoy.kumodo.io/sync-wave': '3' });
 });
 
-test('Doctor finds nothing wrong, then names a right that the webhook lacks, and its advice repairs it', async () => {
-  const { plane, convoy } = cluster;
-  expect((await convoy(['doctor'])).stdout).toMatch(/^✔ \d+ checks passed\n$/);
-  await plane.api.must('DELETE', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/convoy-webhook');
-  await expect
-    .poll(async () => (await convoy(['doctor'])).stdout)
-    .toMatch(/convoy-webhook in convoy-system lacks rights[^]*kubectl convoy upgrade/i);
-  expect(await convoy(['upgrade'])).toMatchObject({ code: 0 });
-  expect(await convoy(['doctor'])).toMatchObject({ code: 0 });
-});
+test(
+  'Doctor finds nothing wrong, then names a right that the webhook lacks, and its advice repairs it',
+  LONG_ONLY,
+  async () => {
+    const { plane, convoy } = cluster;
+    expect((await convoy(['doctor'])).stdout).toMatch(/^✔ \d+ checks passed\n$/);
+    await plane.api.must('DELETE', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/convoy-webhook');
+    await expect
+      .poll(async () => (await convoy(['doctor'])).stdout)
+      .toMatch(/convoy-webhook in convoy-system lacks rights[^]*kubectl convoy upgrade/i);
+    expect(await convoy(['upgrade'])).toMatchObject({ code: 0 });
+    expect(await convoy(['doctor'])).toMatchObject({ code: 0 });
+  },
+);
 
 test('An upgrade keeps the settings and the rights of Releases', async () => {
   const { plane, convoy } = cluster;
@@ -128,18 +132,22 @@ test('Install says if it removes an earlier grant', LONG_ONLY, async () => {
   expect((await cluster.convoy(['install', '--grant', 'edit'])).stdout).toContain(removed);
 });
 
-test('If pods cannot get the image, install says so and names the flags that help, and Releases can still be written', async () => {
-  const { plane, convoy } = cluster;
-  const { code, stderr } = await convoy(['install', '--image', 'registry.invalid/convoy:1']);
-  expect(code).toBe(1);
-  expect(stderr).toContain('pods cannot get the image registry.invalid/convoy:1');
-  expect(stderr).toContain('--image');
-  expect(stderr).toContain('--push');
-  expect(stderr).toContain('--image-pull-secret NAME');
-  const changed = { metadata: { labels: { tier: 'front' } } };
-  await plane.api.must('PATCH', `${releasesPath('default')}/hello`, changed);
-  expect(await convoy(['install', '--image', 'convoy:0.1.0'])).toMatchObject({ code: 0 });
-});
+test(
+  'If pods cannot get the image, install says so and names the flags that help, and Releases can still be written',
+  LONG_ONLY,
+  async () => {
+    const { plane, convoy } = cluster;
+    const { code, stderr } = await convoy(['install', '--image', 'registry.invalid/convoy:1']);
+    expect(code).toBe(1);
+    expect(stderr).toContain('pods cannot get the image registry.invalid/convoy:1');
+    expect(stderr).toContain('--image');
+    expect(stderr).toContain('--push');
+    expect(stderr).toContain('--image-pull-secret NAME');
+    const changed = { metadata: { labels: { tier: 'front' } } };
+    await plane.api.must('PATCH', `${releasesPath('default')}/hello`, changed);
+    expect(await convoy(['install', '--image', 'convoy:0.1.0'])).toMatchObject({ code: 0 });
+  },
+);
 
 test(
   'An installation without pull secrets gets one, keeps it in an upgrade, and loses it by an empty value',

@@ -294,27 +294,31 @@ describe('kubectl convoy release diff', () => {
     expect(left.map(({ action }) => action)).toEqual(['leave', 'leave']);
   });
 
-  it('reads a source like the controller: selected ConfigMaps, variables and mutations', async () => {
-    const label = { source: 'diff' };
-    await releases.createConfigMap(
-      'one',
-      { data: { 'a.yaml': configMapYaml('a', { key: '${NAME}' }) } },
-      label,
-    );
-    await releases.createConfigMap('two', { data: { 'b.yaml': configMapYaml('b') } }, label);
-    await releases.create({
-      source: { configMap: { selector: { matchLabels: label } } },
-      content: { variables: { NAME: 'blue' } },
-      mutations: [{ type: 'labels' as const, labels: { team: 'blue' } }],
-    });
-    await releases.ready('Applied');
-    expect(await diff()).toMatchObject({ code: 0 });
-    await releases.patch({ spec: { suspend: true, content: { variables: { NAME: 'green' } } } });
-    const { items: found } = await items();
-    expect(found).toMatchObject([
-      { object: { name: 'a' }, changes: [{ path: '/data/key', before: 'blue', after: 'green' }] },
-    ]);
-  });
+  it(
+    'reads a source like the controller: selected ConfigMaps, variables and mutations',
+    LONG_ONLY,
+    async () => {
+      const label = { source: 'diff' };
+      await releases.createConfigMap(
+        'one',
+        { data: { 'a.yaml': configMapYaml('a', { key: '${NAME}' }) } },
+        label,
+      );
+      await releases.createConfigMap('two', { data: { 'b.yaml': configMapYaml('b') } }, label);
+      await releases.create({
+        source: { configMap: { selector: { matchLabels: label } } },
+        content: { variables: { NAME: 'blue' } },
+        mutations: [{ type: 'labels' as const, labels: { team: 'blue' } }],
+      });
+      await releases.ready('Applied');
+      expect(await diff()).toMatchObject({ code: 0 });
+      await releases.patch({ spec: { suspend: true, content: { variables: { NAME: 'green' } } } });
+      const { items: found } = await items();
+      expect(found).toMatchObject([
+        { object: { name: 'a' }, changes: [{ path: '/data/key', before: 'blue', after: 'green' }] },
+      ]);
+    },
+  );
 
   it('does not change objects of another Release, and names it', async () => {
     await applied(configMapYaml('a'));

@@ -4,6 +4,7 @@ import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { useController } from '../../support/useController.ts';
 import { createRelease, patchRelease, waitForReady } from '../../support/releases.ts';
 import { useConvoy } from './plugin.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -65,40 +66,48 @@ describe('kubectl convoy', () => {
     expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining('RolledBack') as string });
   });
 
-  it('does not say in release sync --wait that the last healthy version runs if the rollback is stuck', async () => {
-    const map = (value: string, immutable: boolean) =>
-      `---\n${JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { value }, immutable })}`;
-    const spec: ReleaseSpec = {
-      source: { inline: web('1') + map('1', false) },
-      healthAssessment: { deadline: '1s' },
-      failurePolicy: { rollback: 'OnReleaseFailure' },
-    };
-    await createRelease(cluster.api, { ...at(), spec });
-    await waitForReady(cluster.api, at(), 'Applied');
-    await patchRelease(cluster.api, at(), {
-      spec: { source: { inline: web('2', 'crash') + map('2', true) } },
-    });
-    await waitForReady(cluster.api, at(), 'ApplyFailed');
-    const { code, stderr } = await release('sync', '--wait');
-    expect(code).toBe(1);
-    expect(stderr).toMatch(/why: ApplyFailed: rollback to sha256:\w+ failed: ConfigMap a /);
-    expect(stderr).not.toContain('is running again');
-  });
+  it(
+    'does not say in release sync --wait that the last healthy version runs if the rollback is stuck',
+    LONG_ONLY,
+    async () => {
+      const map = (value: string, immutable: boolean) =>
+        `---\n${JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { value }, immutable })}`;
+      const spec: ReleaseSpec = {
+        source: { inline: web('1') + map('1', false) },
+        healthAssessment: { deadline: '1s' },
+        failurePolicy: { rollback: 'OnReleaseFailure' },
+      };
+      await createRelease(cluster.api, { ...at(), spec });
+      await waitForReady(cluster.api, at(), 'Applied');
+      await patchRelease(cluster.api, at(), {
+        spec: { source: { inline: web('2', 'crash') + map('2', true) } },
+      });
+      await waitForReady(cluster.api, at(), 'ApplyFailed');
+      const { code, stderr } = await release('sync', '--wait');
+      expect(code).toBe(1);
+      expect(stderr).toMatch(/why: ApplyFailed: rollback to sha256:\w+ failed: ConfigMap a /);
+      expect(stderr).not.toContain('is running again');
+    },
+  );
 
-  it('exits with 1 from release sync --wait if the rollout misses its deadline and is not rolled back', async () => {
-    await create('Never', '3s');
-    await breakIt();
-    const sync = await release('sync', '--wait', '--force');
-    expect(sync.code).toBe(1);
-    expect(sync.stderr).toMatch(
-      /why: RolloutFailed: release did not become healthy within 3s; not rolled back/,
-    );
-    expect((await release('why')).stdout).toMatch(
-      /^Rollout {5}Failed: sha256:\w{12}: release did not become healthy/m,
-    );
-  });
+  it(
+    'exits with 1 from release sync --wait if the rollout misses its deadline and is not rolled back',
+    LONG_ONLY,
+    async () => {
+      await create('Never', '3s');
+      await breakIt();
+      const sync = await release('sync', '--wait', '--force');
+      expect(sync.code).toBe(1);
+      expect(sync.stderr).toMatch(
+        /why: RolloutFailed: release did not become healthy within 3s; not rolled back/,
+      );
+      expect((await release('why')).stdout).toMatch(
+        /^Rollout {5}Failed: sha256:\w{12}: release did not become healthy/m,
+      );
+    },
+  );
 
-  it('shows the remaining time of a rollout, and its success after a fix', async () => {
+  it('shows the remaining time of a rollout, and its success after a fix', LONG_ONLY, async () => {
     await create('OnReleaseFailure', '10m');
     await breakIt();
     await waitForReady(cluster.api, at(), 'Progressing');

@@ -8,6 +8,7 @@ import { VERBS } from '../../../plugin/verbs.ts';
 import { apiReference } from '../../../tools/generate/apiReference.ts';
 import { commandsReference } from '../../../tools/generate/commands.ts';
 import { generatedFiles, outdatedFiles } from '../../../tools/generate/generate.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const root = join(import.meta.dirname, '../../..');
 
@@ -22,7 +23,7 @@ describe('The generated files', () => {
     await rm(copy, { recursive: true });
   });
 
-  it('are up to date', async () => {
+  it('are up to date', LONG_ONLY, async () => {
     expect(await outdatedFiles(root)).toEqual([]);
   });
 

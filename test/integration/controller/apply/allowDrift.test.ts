@@ -31,34 +31,38 @@ async function untilSeen(): Promise<void> {
   await expect.poll(() => releases.dataOf('flags')).toMatchObject({ b: 'b' });
 }
 
-test('Edits of an object stay over a restart and a new version, and are corrected when they are ended', async () => {
-  await releases.create({ source: { inline: source('web:1') } });
-  await releases.ready('Applied');
-  expect(await allow('deploy/web', '--for', '2h')).toContain(
-    'You can edit all fields of apps/Deployment web',
-  );
-  await kubectl('scale', 'deployment/web', '--replicas=0');
-  const probe = '/spec/template/spec/containers/0/livenessProbe';
-  await kubectl('patch', 'deployment/web', '--type=json', `-p=[{"op":"remove","path":"${probe}"}]`);
-  await releases.restartController();
-  await untilSeen();
-  expect(await web(`.spec.replicas} {${MAIN}.livenessProbe`)).toBe('0 ');
-  expect(await convoy('diff', 'app')).toMatchObject({ code: 0 });
-  expect((await convoy('status', 'app')).stdout).toMatch(/Edited +all fields .* left\)\n +reason: INC-7/);
-  expect(await releases.controller.metrics()).toMatch(
-    new RegExp(
-      `convoy_allowed_drift_end_timestamp_seconds\\{namespace="${releases.namespace}".*reason="INC-7"\\} \\d{10}`,
-    ),
-  );
+test(
+  'Edits of an object stay over a restart and a new version, and are corrected when they are ended',
+  LONG_ONLY,
+  async () => {
+    await releases.create({ source: { inline: source('web:1') } });
+    await releases.ready('Applied');
+    expect(await allow('deploy/web', '--for', '2h')).toContain(
+      'You can edit all fields of apps/Deployment web',
+    );
+    await kubectl('scale', 'deployment/web', '--replicas=0');
+    const probe = '/spec/template/spec/containers/0/livenessProbe';
+    await kubectl('patch', 'deployment/web', '--type=json', `-p=[{"op":"remove","path":"${probe}"}]`);
+    await releases.restartController();
+    await untilSeen();
+    expect(await web(`.spec.replicas} {${MAIN}.livenessProbe`)).toBe('0 ');
+    expect(await convoy('diff', 'app')).toMatchObject({ code: 0 });
+    expect((await convoy('status', 'app')).stdout).toMatch(/Edited +all fields .* left\)\n +reason: INC-7/);
+    expect(await releases.controller.metrics()).toMatch(
+      new RegExp(
+        `convoy_allowed_drift_end_timestamp_seconds\\{namespace="${releases.namespace}".*reason="INC-7"\\} \\d{10}`,
+      ),
+    );
 
-  await releases.inline(source('web:2', 'workingDir: /new'));
-  await releases.ready('Applied');
-  expect(await web(`.spec.replicas} {${MAIN}.image} {${MAIN}.workingDir`)).toBe('0 web:2 /new');
+    await releases.inline(source('web:2', 'workingDir: /new'));
+    await releases.ready('Applied');
+    expect(await web(`.spec.replicas} {${MAIN}.image} {${MAIN}.workingDir`)).toBe('0 web:2 /new');
 
-  await allow('deployments.apps/web', '--for', '0');
-  await expect.poll(() => web('.spec.replicas} {.metadata.annotations')).toMatch(/^1 (?!.*allowed-drift)/);
-  await releases.event('Normal', 'AllowedDriftEnded', 'INC-7');
-});
+    await allow('deployments.apps/web', '--for', '0');
+    await expect.poll(() => web('.spec.replicas} {.metadata.annotations')).toMatch(/^1 (?!.*allowed-drift)/);
+    await releases.event('Normal', 'AllowedDriftEnded', 'INC-7');
+  },
+);
 
 test('Only the named fields stay, and their time ends by itself', async () => {
   await releases.create({ source: { inline: source('web:1') } });

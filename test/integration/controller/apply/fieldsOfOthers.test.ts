@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readyMessage } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 const kubectl = (...words: string[]) => releases.cluster.kubectl(...words, '-n', releases.namespace);
@@ -34,27 +35,31 @@ test('A default or an edit that contradicts the manifest is removed', async () =
 
 const withPod = (fields: string) => web().replace('spec: {containers', `spec: {${fields} containers`);
 
-test('A workload loses its ServiceAccount with the source, also in a pin, unless somebody else has set it', async () => {
-  const account = () => field('deployment/web', '.spec.template.spec.serviceAccountName');
-  await releases.create({ source: { inline: web() } });
-  await releases.ready('Applied');
-  for (const [fields, expected] of [
-    ['serviceAccountName: a,', 'a'],
-    ['serviceAccountName: "",', ''],
-    ['serviceAccount: b,', 'b'],
-    ['serviceAccount: c,', 'c'],
-  ] as const) {
-    await next(withPod(fields));
-    expect(await account(), fields).toBe(expected);
-  }
-  await releases.patch({ spec: { pin: { history: 1 } } });
-  await releases.ready('Pinned');
-  expect(await account()).toBe('');
-  await kubectl('set', 'serviceaccount', 'deployment/web', 'by-hand');
-  await releases.patch({ spec: { pin: null, source: { inline: web('replicas: 2') } } });
-  await releases.ready('Applied');
-  expect(await account()).toBe('by-hand');
-});
+test(
+  'A workload loses its ServiceAccount with the source, also in a pin, unless somebody else has set it',
+  LONG_ONLY,
+  async () => {
+    const account = () => field('deployment/web', '.spec.template.spec.serviceAccountName');
+    await releases.create({ source: { inline: web() } });
+    await releases.ready('Applied');
+    for (const [fields, expected] of [
+      ['serviceAccountName: a,', 'a'],
+      ['serviceAccountName: "",', ''],
+      ['serviceAccount: b,', 'b'],
+      ['serviceAccount: c,', 'c'],
+    ] as const) {
+      await next(withPod(fields));
+      expect(await account(), fields).toBe(expected);
+    }
+    await releases.patch({ spec: { pin: { history: 1 } } });
+    await releases.ready('Pinned');
+    expect(await account()).toBe('');
+    await kubectl('set', 'serviceaccount', 'deployment/web', 'by-hand');
+    await releases.patch({ spec: { pin: null, source: { inline: web('replicas: 2') } } });
+    await releases.ready('Applied');
+    expect(await account()).toBe('by-hand');
+  },
+);
 
 test('Repeated variables, ports and pull secrets are applied, as kubectl and Helm 3 do', async () => {
   const env = 'env: [{name: A, value: default}, {name: B, value: b}, {name: A, value: extra}]';
@@ -169,7 +174,7 @@ test('An ignored field is sent until another manager takes it, and keeps its num
   expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('name the whole list');
 });
 
-test('A renamed Service gets the node port of the old one', async () => {
+test('A renamed Service gets the node port of the old one', LONG_ONLY, async () => {
   const exposed = (name: string, port = '') =>
     `{apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {type: NodePort, ports: [{port: 80, ${port}}]}}`;
   await releases.create({ source: { inline: exposed('old') }, syncPolicy: { prune: { orphaned: true } } });

@@ -148,30 +148,34 @@ test('Correcting `kubectl rollout undo` leaves nothing of the old version, and k
   expect(await template()).toContain('restartedAt');
 });
 
-test('Correcting `kubectl rollout undo` leaves a sidecar and a variable of others whole', async () => {
-  const web = (fate?: { delay: string }) => sourceOf(deploymentIn({ wave: 0 }, 'web', fate));
-  const run = (...args: string[]) => releases.cluster.kubectl('-n', releases.namespace, ...args);
-  await releases.create({ source: { inline: web({ delay: '1ms' }) }, healthAssessment: {} });
-  await releases.ready('Applied');
-  const containers = [
-    { name: 'side', image: 'side:1' },
-    { name: 'main', env: [{ name: 'TOKEN', value: 'a' }] },
-  ];
-  const patch = JSON.stringify({ spec: { template: { spec: { containers } } } });
-  await run('patch', 'deployment/web', '--field-manager=injector', '-p', patch);
-  await run('rollout', 'status', 'deployment/web');
-  await releases.inline(web({ delay: '2ms' }));
-  await releases.ready('Applied');
-  await run('set', 'image', 'deployment/web', 'side=side:2');
-  await run('set', 'env', 'deployment/web', '-c', 'main', 'TOKEN=typo');
-  await run('rollout', 'status', 'deployment/web');
+test(
+  'Correcting `kubectl rollout undo` leaves a sidecar and a variable of others whole',
+  LONG_ONLY,
+  async () => {
+    const web = (fate?: { delay: string }) => sourceOf(deploymentIn({ wave: 0 }, 'web', fate));
+    const run = (...args: string[]) => releases.cluster.kubectl('-n', releases.namespace, ...args);
+    await releases.create({ source: { inline: web({ delay: '1ms' }) }, healthAssessment: {} });
+    await releases.ready('Applied');
+    const containers = [
+      { name: 'side', image: 'side:1' },
+      { name: 'main', env: [{ name: 'TOKEN', value: 'a' }] },
+    ];
+    const patch = JSON.stringify({ spec: { template: { spec: { containers } } } });
+    await run('patch', 'deployment/web', '--field-manager=injector', '-p', patch);
+    await run('rollout', 'status', 'deployment/web');
+    await releases.inline(web({ delay: '2ms' }));
+    await releases.ready('Applied');
+    await run('set', 'image', 'deployment/web', 'side=side:2');
+    await run('set', 'env', 'deployment/web', '-c', 'main', 'TOKEN=typo');
+    await run('rollout', 'status', 'deployment/web');
 
-  await run('rollout', 'undo', 'deployment/web', '--to-revision=2');
+    await run('rollout', 'undo', 'deployment/web', '--to-revision=2');
 
-  await releases.event('Normal', 'DriftCorrected', 'web');
-  const template = JSON.stringify((await releases.find('deployments/web', '/apis/apps/v1'))?.['spec']);
-  for (const text of ['2ms', 'side:1', '{"name":"TOKEN","value":"a"}']) expect(template).toContain(text);
-});
+    await releases.event('Normal', 'DriftCorrected', 'web');
+    const template = JSON.stringify((await releases.find('deployments/web', '/apis/apps/v1'))?.['spec']);
+    for (const text of ['2ms', 'side:1', '{"name":"TOKEN","value":"a"}']) expect(template).toContain(text);
+  },
+);
 
 test.each([
   { 'kustomize.toolkit.fluxcd.io/ssa': 'Merge' },

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -54,29 +55,33 @@ test('A ConfigMap of more than 262,144 bytes is applied and updated without a co
   }
 });
 
-test('A CRD of more than 262,144 bytes is applied and updated together with an instance', async () => {
-  const group = `${releases.namespace}.convoy.kumodo.io`;
-  const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/boats.${group}`;
-  const boat = (value: string): object => ({
-    apiVersion: `${group}/v1`,
-    kind: 'Boat',
-    metadata: { name: 'ferry' },
-    spec: { field299: value },
-  });
-  for (const letter of ['a', 'b']) {
-    const inline = sourceOf(crd(group, letter), boat(letter));
-    expect(inline.length).toBeGreaterThan(ANNOTATIONS_LIMIT);
-    if (letter === 'a') await releases.create({ source: { inline } });
-    else await releases.inline(inline);
-    await releases.ready('Applied');
-    const live = await releases.findAt(path);
-    expect(JSON.stringify(live?.['spec'])).toContain(`"description":"${letter.repeat(1_000)}"`);
-    const instance = await releases.find('boats/ferry', `/apis/${group}/v1`);
-    expect(instance?.['spec']).toEqual({ field299: letter });
-    await expectNoCopies([live, instance]);
-  }
-  await releases.deleteAndWait();
-});
+test(
+  'A CRD of more than 262,144 bytes is applied and updated together with an instance',
+  LONG_ONLY,
+  async () => {
+    const group = `${releases.namespace}.convoy.kumodo.io`;
+    const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/boats.${group}`;
+    const boat = (value: string): object => ({
+      apiVersion: `${group}/v1`,
+      kind: 'Boat',
+      metadata: { name: 'ferry' },
+      spec: { field299: value },
+    });
+    for (const letter of ['a', 'b']) {
+      const inline = sourceOf(crd(group, letter), boat(letter));
+      expect(inline.length).toBeGreaterThan(ANNOTATIONS_LIMIT);
+      if (letter === 'a') await releases.create({ source: { inline } });
+      else await releases.inline(inline);
+      await releases.ready('Applied');
+      const live = await releases.findAt(path);
+      expect(JSON.stringify(live?.['spec'])).toContain(`"description":"${letter.repeat(1_000)}"`);
+      const instance = await releases.find('boats/ferry', `/apis/${group}/v1`);
+      expect(instance?.['spec']).toEqual({ field299: letter });
+      await expectNoCopies([live, instance]);
+    }
+    await releases.deleteAndWait();
+  },
+);
 
 test('A large object that another user created is adopted without a copy in an annotation', async () => {
   await releases.createConfigMap('large', { data: { text: 'x'.repeat(300_000), more: 'theirs' } });

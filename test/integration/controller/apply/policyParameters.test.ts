@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { readyMessage } from '../../../support/releases.ts';
 import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 const ADMISSION = '/apis/admissionregistration.k8s.io/v1';
@@ -91,7 +92,7 @@ test('The dry run still rejects an object if its parameter stays, or comes in a 
   }
 });
 
-test('An object that the new parameter forbids too fails for good', async () => {
+test('An object that the new parameter forbids too fails for good', LONG_ONLY, async () => {
   await limitReplicas();
   await releases.create({ source: { inline: sourceOf(web(3), limit(2)) } });
   expect(readyMessage(await releases.ready('ApplyFailed'))).toContain('too many');

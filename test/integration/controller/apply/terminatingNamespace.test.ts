@@ -64,7 +64,7 @@ test('If a Namespace is deleted, its objects are reported, and drift of all othe
 test.each([
   ['was deleted', async () => await createEnding()],
   ['did not exist', () => Promise.resolve(`${releases.namespace}-later`)],
-])('A Release is applied as soon as a Namespace that %s is created', async (_, missing) => {
+])('A Release is applied as soon as a Namespace that %s is created', LONG_ONLY, async (_, missing) => {
   const { api } = releases.cluster;
   const namespace = await missing();
   // A waiting wave does not hide the cause.

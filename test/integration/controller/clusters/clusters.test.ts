@@ -9,6 +9,7 @@ import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { createNamespace, useControlPlane } from '../../../controlplane/fixture.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { condition, documents, NAME, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases(['--allow-loopback-clusters']);
 const target = useControlPlane({ kwok: false });
@@ -93,48 +94,52 @@ test('A Release is applied to its Cluster, corrects drift there, and deletes its
   );
 });
 
-test('A Cluster that does not answer is reported, does not affect other Releases, and reconnects by itself', async () => {
-  const namespace = await connected();
-  await releases.create(onProd(source(namespace)));
-  await releases.ready('Applied');
+test(
+  'A Cluster that does not answer is reported, does not affect other Releases, and reconnects by itself',
+  LONG_ONLY,
+  async () => {
+    const namespace = await connected();
+    await releases.create(onProd(source(namespace)));
+    await releases.ready('Applied');
 
-  await target().stopApiServer();
-  expect(readyMessage(await releases.ready('ClusterUnavailable'))).toContain(
-    'Cluster prod: the API server does not answer',
-  );
-  const lost = await clusterIs('Unreachable');
-  expect(lost.status?.lastContact).toBeDefined();
-  const seen: Cluster[] = [];
-  const enough = new AbortController();
-  const following = releases.cluster.api.follow(
-    clustersPath(),
-    async (cluster) => {
-      await Promise.resolve();
-      seen.push(cluster as unknown as Cluster);
-    },
-    enough.signal,
-  );
-  await releases.create({ source: { inline: source(releases.namespace) } }, { name: 'here' });
-  await releases.ready('Applied', 'here');
-  await releases.inline(source(namespace, 'two'));
+    await target().stopApiServer();
+    expect(readyMessage(await releases.ready('ClusterUnavailable'))).toContain(
+      'Cluster prod: the API server does not answer',
+    );
+    const lost = await clusterIs('Unreachable');
+    expect(lost.status?.lastContact).toBeDefined();
+    const seen: Cluster[] = [];
+    const enough = new AbortController();
+    const following = releases.cluster.api.follow(
+      clustersPath(),
+      async (cluster) => {
+        await Promise.resolve();
+        seen.push(cluster as unknown as Cluster);
+      },
+      enough.signal,
+    );
+    await releases.create({ source: { inline: source(releases.namespace) } }, { name: 'here' });
+    await releases.ready('Applied', 'here');
+    await releases.inline(source(namespace, 'two'));
 
-  await target().startApiServer();
-  await releases.ready('Applied');
-  await clusterIs('Connected');
-  await expect.poll(() => readyOf(seen.at(-1)?.status)?.reason).toBe('Connected');
-  enough.abort();
-  await following;
-  // A server that stops or starts can fail in several ways. Only another way is written.
-  const down = seen.filter(({ status }) => readyOf(status)?.reason === 'Unreachable');
-  const writes = new Map(
-    down.map(({ metadata, status }) => [metadata.resourceVersion, readyOf(status)?.message]),
-  );
-  const messages = [...writes.values()];
-  expect(messages).not.toEqual([]);
-  expect(messages.filter((message, index) => message === messages[index - 1])).toEqual([]);
-  const found = await target().api.must('GET', `/api/v1/namespaces/${namespace}/configmaps/web`);
-  expect(found).toMatchObject({ data: { key: 'two' } });
-});
+    await target().startApiServer();
+    await releases.ready('Applied');
+    await clusterIs('Connected');
+    await expect.poll(() => readyOf(seen.at(-1)?.status)?.reason).toBe('Connected');
+    enough.abort();
+    await following;
+    // A server that stops or starts can fail in several ways. Only another way is written.
+    const down = seen.filter(({ status }) => readyOf(status)?.reason === 'Unreachable');
+    const writes = new Map(
+      down.map(({ metadata, status }) => [metadata.resourceVersion, readyOf(status)?.message]),
+    );
+    const messages = [...writes.values()];
+    expect(messages).not.toEqual([]);
+    expect(messages.filter((message, index) => message === messages[index - 1])).toEqual([]);
+    const found = await target().api.must('GET', `/api/v1/namespaces/${namespace}/configmaps/web`);
+    expect(found).toMatchObject({ data: { key: 'two' } });
+  },
+);
 
 test('A Release waits for its Cluster and the Secret of that, and is applied when they exist', async () => {
   const namespace = await createNamespace(target().api);
@@ -182,7 +187,7 @@ async function renewedKubeconfig(): Promise<string> {
   });
 }
 
-test('Drift and health are still detected after the kubeconfig is renewed', async () => {
+test('Drift and health are still detected after the kubeconfig is renewed', LONG_ONLY, async () => {
   const namespace = await connected();
   const balanced = `
 apiVersion: v1
@@ -213,7 +218,7 @@ spec: {type: LoadBalancer, ports: [{port: 80}]}
   );
 });
 
-test('A Secret that a Cluster no longer references can be deleted', async () => {
+test('A Secret that a Cluster no longer references can be deleted', LONG_ONLY, async () => {
   const namespace = await connected();
   await releases.create(onProd(source(namespace)));
   await releases.ready('Applied');
@@ -229,26 +234,30 @@ test('A Secret that a Cluster no longer references can be deleted', async () => 
   await releases.ready('Applied');
 });
 
-test('A deleted Release whose Cluster references a missing Secret waits for the right one, then leaves nothing behind', async () => {
-  const namespace = await connected();
-  await releases.create(onProd(source(namespace)));
-  await releases.ready('Applied');
-  const { api } = releases.cluster;
-  const name = async (secret: string): Promise<void> => {
-    await api.must('PATCH', `${clustersPath()}/prod`, {
-      spec: { kubeconfig: { secretRef: { name: secret } } },
-    });
-  };
-  await name('misspelt');
-  await clusterIs('KubeconfigMissing');
-  await api.must('DELETE', `/apis/${API_VERSION}/namespaces/${releases.namespace}/releases/${NAME}`);
-  expect(readyMessage(await releases.ready('Deleting'))).toContain('Secret misspelt does not exist');
-  await name('prod');
-  await releases.untilGone('releases.core.convoy.kumodo.io', NAME);
-  expect((await target().api.request('GET', `/api/v1/namespaces/${namespace}/configmaps/web`)).status).toBe(
-    404,
-  );
-});
+test(
+  'A deleted Release whose Cluster references a missing Secret waits for the right one, then leaves nothing behind',
+  LONG_ONLY,
+  async () => {
+    const namespace = await connected();
+    await releases.create(onProd(source(namespace)));
+    await releases.ready('Applied');
+    const { api } = releases.cluster;
+    const name = async (secret: string): Promise<void> => {
+      await api.must('PATCH', `${clustersPath()}/prod`, {
+        spec: { kubeconfig: { secretRef: { name: secret } } },
+      });
+    };
+    await name('misspelt');
+    await clusterIs('KubeconfigMissing');
+    await api.must('DELETE', `/apis/${API_VERSION}/namespaces/${releases.namespace}/releases/${NAME}`);
+    expect(readyMessage(await releases.ready('Deleting'))).toContain('Secret misspelt does not exist');
+    await name('prod');
+    await releases.untilGone('releases.core.convoy.kumodo.io', NAME);
+    expect((await target().api.request('GET', `/api/v1/namespaces/${namespace}/configmaps/web`)).status).toBe(
+      404,
+    );
+  },
+);
 
 test('A Release whose Cluster was deleted by force can still be deleted, and reports what it leaves behind', async () => {
   const namespace = await connected();

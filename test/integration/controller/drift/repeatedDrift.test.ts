@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -12,23 +13,27 @@ async function repeatUntil(end: Promise<unknown>, act: (time: number) => Promise
   return times;
 }
 
-test('Repeated edits by another client are corrected at once a hundred times, then more slowly, and an event names the client', async () => {
-  await releases.create({ source: { inline: configMapYaml('web', { color: 'green' }) } });
-  await releases.ready('Applied');
-  const collection = `/api/v1/namespaces/${releases.namespace}/configmaps`;
-  const isGreen = (object: { [field: string]: unknown }): boolean =>
-    (object['data'] as { color: string }).color === 'green';
-  const warned = releases.event('Warning', 'Contested', 'the field manager rival');
-  const edits = await repeatUntil(warned, async (edit) => {
-    await releases.cluster.api.must('PATCH', `${collection}/web?fieldManager=rival`, {
-      data: { color: `red-${edit}` },
+test(
+  'Repeated edits by another client are corrected at once a hundred times, then more slowly, and an event names the client',
+  LONG_ONLY,
+  async () => {
+    await releases.create({ source: { inline: configMapYaml('web', { color: 'green' }) } });
+    await releases.ready('Applied');
+    const collection = `/api/v1/namespaces/${releases.namespace}/configmaps`;
+    const isGreen = (object: { [field: string]: unknown }): boolean =>
+      (object['data'] as { color: string }).color === 'green';
+    const warned = releases.event('Warning', 'Contested', 'the field manager rival');
+    const edits = await repeatUntil(warned, async (edit) => {
+      await releases.cluster.api.must('PATCH', `${collection}/web?fieldManager=rival`, {
+        data: { color: `red-${edit}` },
+      });
+      await releases.cluster.api.waitForNamed(collection, 'web', isGreen);
     });
-    await releases.cluster.api.waitForNamed(collection, 'web', isGreen);
-  });
-  expect(edits).toBeGreaterThan(100);
-  const event = await warned;
-  expect(event['note']).toContain('ConfigMap web in');
-});
+    expect(edits).toBeGreaterThan(100);
+    const event = await warned;
+    expect(event['note']).toContain('ConfigMap web in');
+  },
+);
 
 test('An event tells a user who edits an object that the edit was reverted, and how to keep it', async () => {
   await releases.create({ source: { inline: configMapYaml('web', { color: 'green' }) } });

@@ -3,6 +3,7 @@ import type { Lease } from '../../../../kube/lease/record.ts';
 import { useCluster, useNamespace } from '../../../controlplane/fixture.ts';
 import { ControllerProcess } from '../../../support/controllerProcess.ts';
 import { configMapYaml, createRelease, waitForReady } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -75,33 +76,37 @@ test('Only one of two controllers acts while both are ready, and the other one t
   expect((await lease()).spec).toMatchObject({ holderIdentity: '', leaseDurationSeconds: 1 });
 });
 
-test('A leader that loses its Lease stops acting, and acts again when it gets the Lease back', async () => {
-  const times = ['--leader-elect-lease-duration', '3s', '--leader-elect-renew-deadline', '2s'];
-  const controller = await start(...times, '--leader-elect-retry-period', '200ms');
-  await controller.logged('this process leads');
-  await releaseIsApplied('manual');
-  const own = (...words: string[]) => cluster.kubectl(...words, '-n', namespace());
-  await own('patch', 'release/manual', '--type=merge', '-p', '{"spec":{"syncPolicy":{"mode":"Manual"}}}');
-  await own('wait', 'release/manual', '--for=jsonpath={.status.observedGeneration}=2');
-  await own('delete', 'configmap/manual-web');
-  await expect.poll(() => controller.metrics()).toMatch(/^convoy_drifted_objects 1$/m);
-  await giveTo('somebody');
-  await controller.logged('this process leads no longer');
-  await expect.poll(() => controller.metrics()).toMatch(/^convoy_drifted_objects 0$/m);
-  await controller.logged('leader changed', 2);
+test(
+  'A leader that loses its Lease stops acting, and acts again when it gets the Lease back',
+  LONG_ONLY,
+  async () => {
+    const times = ['--leader-elect-lease-duration', '3s', '--leader-elect-renew-deadline', '2s'];
+    const controller = await start(...times, '--leader-elect-retry-period', '200ms');
+    await controller.logged('this process leads');
+    await releaseIsApplied('manual');
+    const own = (...words: string[]) => cluster.kubectl(...words, '-n', namespace());
+    await own('patch', 'release/manual', '--type=merge', '-p', '{"spec":{"syncPolicy":{"mode":"Manual"}}}');
+    await own('wait', 'release/manual', '--for=jsonpath={.status.observedGeneration}=2');
+    await own('delete', 'configmap/manual-web');
+    await expect.poll(() => controller.metrics()).toMatch(/^convoy_drifted_objects 1$/m);
+    await giveTo('somebody');
+    await controller.logged('this process leads no longer');
+    await expect.poll(() => controller.metrics()).toMatch(/^convoy_drifted_objects 0$/m);
+    await controller.logged('leader changed', 2);
 
-  await giveTo('');
-  await controller.logged('this process leads', 3);
-  await releaseIsApplied('again');
+    await giveTo('');
+    await controller.logged('this process leads', 3);
+    await releaseIsApplied('again');
 
-  await cluster.api.must('DELETE', `${leasesPath()}/convoy-controller`);
-  const made = await cluster.api.waitForNamed(leasesPath(), 'convoy-controller', () => true);
-  expect((made as Lease).spec?.holderIdentity).not.toBe('');
-  await releaseIsApplied('deleted');
-  expect(await controller.stop()).toBe(0);
-});
+    await cluster.api.must('DELETE', `${leasesPath()}/convoy-controller`);
+    const made = await cluster.api.waitForNamed(leasesPath(), 'convoy-controller', () => true);
+    expect((made as Lease).spec?.holderIdentity).not.toBe('');
+    await releaseIsApplied('deleted');
+    expect(await controller.stop()).toBe(0);
+  },
+);
 
-test('The namespace of the Lease is created if it does not exist', async () => {
+test('The namespace of the Lease is created if it does not exist', LONG_ONLY, async () => {
   const missing = `${namespace()}-ops`;
   const controller = await start('--leader-elect-namespace', missing);
   await controller.logged('this process leads');

@@ -36,39 +36,43 @@ function publish(server: FileServer, versions: readonly string[], at = ''): void
   );
 }
 
-test('Charts of a repository share its index, follow their range, and get their namespace', async () => {
-  const server = await FileServer.start();
-  publish(server, ['1.0.0', '2.0.0']);
-  const url = `${server.url}/charts`;
-  await releases.create({ source: { chart: { url, name: 'web', semver: '^1' } } });
-  expect((await releases.ready('Applied')).status?.source?.revision).toMatch(/^1\.0\.0@sha256:/);
+test(
+  'Charts of a repository share its index, follow their range, and get their namespace',
+  LONG_ONLY,
+  async () => {
+    const server = await FileServer.start();
+    publish(server, ['1.0.0', '2.0.0']);
+    const url = `${server.url}/charts`;
+    await releases.create({ source: { chart: { url, name: 'web', semver: '^1' } } });
+    expect((await releases.ready('Applied')).status?.source?.revision).toMatch(/^1\.0\.0@sha256:/);
 
-  const targetNamespace = `${releases.namespace}-db`;
-  const syncPolicy = { createNamespace: { labels: { team: 'a' } } };
-  const spec = { source: { chart: { url, name: 'db', version: '2.0.0' } }, targetNamespace, syncPolicy };
-  await releases.create(spec, { name: 'db' });
-  await releases.ready('Applied', 'db');
-  expect(server.answered).toEqual(
-    ['index.yaml', 'web-1.0.0.tgz', 'db-2.0.0.tgz'].map((file) => `/charts/${file} 200`),
-  );
+    const targetNamespace = `${releases.namespace}-db`;
+    const syncPolicy = { createNamespace: { labels: { team: 'a' } } };
+    const spec = { source: { chart: { url, name: 'db', version: '2.0.0' } }, targetNamespace, syncPolicy };
+    await releases.create(spec, { name: 'db' });
+    await releases.ready('Applied', 'db');
+    expect(server.answered).toEqual(
+      ['index.yaml', 'web-1.0.0.tgz', 'db-2.0.0.tgz'].map((file) => `/charts/${file} 200`),
+    );
 
-  publish(server, ['1.0.0', '1.1.0', '2.0.0']);
-  await releases.patch({ spec: { suspend: true, targetNamespace: `${targetNamespace}2` } }, 'db');
-  const diff = await convoy(['release', 'diff', 'db', '-n', releases.namespace, '-o', 'json']);
-  const { items } = JSON.parse(diff.stdout) as { items: { object: { kind: string }; action: string }[] };
-  expect(items.map(({ action, object }) => `${action} ${object.kind}`).sort()).toEqual([
-    'create ConfigMap',
-    'create Namespace',
-    'leave ConfigMap',
-  ]);
-  await releases.sync();
-  expect(await releases.dataOf('app')).toEqual({ v: '1.1.0' });
+    publish(server, ['1.0.0', '1.1.0', '2.0.0']);
+    await releases.patch({ spec: { suspend: true, targetNamespace: `${targetNamespace}2` } }, 'db');
+    const diff = await convoy(['release', 'diff', 'db', '-n', releases.namespace, '-o', 'json']);
+    const { items } = JSON.parse(diff.stdout) as { items: { object: { kind: string }; action: string }[] };
+    expect(items.map(({ action, object }) => `${action} ${object.kind}`).sort()).toEqual([
+      'create ConfigMap',
+      'create Namespace',
+      'leave ConfigMap',
+    ]);
+    await releases.sync();
+    expect(await releases.dataOf('app')).toEqual({ v: '1.1.0' });
 
-  await releases.deleteAndWait('db');
-  const { metadata } = (await releases.findAt(`/api/v1/namespaces/${targetNamespace}`)) ?? {};
-  expect(metadata?.labels).toMatchObject({ team: 'a' });
-  expect(metadata).not.toHaveProperty('deletionTimestamp');
-});
+    await releases.deleteAndWait('db');
+    const { metadata } = (await releases.findAt(`/api/v1/namespaces/${targetNamespace}`)) ?? {};
+    expect(metadata?.labels).toMatchObject({ team: 'a' });
+    expect(metadata).not.toHaveProperty('deletionTimestamp');
+  },
+);
 
 test('A version that was published after the index was fetched is found at once', async () => {
   const server = await FileServer.start();

@@ -4,6 +4,7 @@ import { serveRepository } from '../../../sources/servedRepository.ts';
 import { SshServer } from '../../../sources/sshServer.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases(['--allow-loopback-sources']);
 
@@ -22,24 +23,28 @@ describe('A git source over HTTPS', () => {
     expect(await releases.listed()).toEqual(['one', 'two']);
   });
 
-  test('prunes nothing when a folder becomes a submodule, and fetches it once the advice is followed', async () => {
-    const repository = await Repository.create();
-    await repository.commit({ 'one.yaml': configMapYaml('one'), 'db/two.yaml': configMapYaml('two') });
-    const { git } = await serveRepository(releases, repository);
-    await releases.create({ source: { git }, syncPolicy: { prune: { orphaned: true } } });
-    await releases.ready('Applied');
-    const before = await releases.find('configmaps/two');
+  test(
+    'prunes nothing when a folder becomes a submodule, and fetches it once the advice is followed',
+    LONG_ONLY,
+    async () => {
+      const repository = await Repository.create();
+      await repository.commit({ 'one.yaml': configMapYaml('one'), 'db/two.yaml': configMapYaml('two') });
+      const { git } = await serveRepository(releases, repository);
+      await releases.create({ source: { git }, syncPolicy: { prune: { orphaned: true } } });
+      await releases.ready('Applied');
+      const before = await releases.find('configmaps/two');
 
-    await repository.moveToSubmodule('db', 'db.git');
-    await releases.requestSync('again');
-    const message = readyMessage(await releases.ready('RenderFailed'));
-    const [, url] = /^db: it is a Git submodule.*add \{url: "(.*?)"\} to spec.content.remotes/.exec(
-      message,
-    ) ?? [message];
-    await releases.patch({ spec: { content: { remotes: [{ url, secretRef: git.secretRef }] } } });
-    await releases.ready('Applied');
-    expect(await releases.find('configmaps/two')).toEqual(before);
-  });
+      await repository.moveToSubmodule('db', 'db.git');
+      await releases.requestSync('again');
+      const message = readyMessage(await releases.ready('RenderFailed'));
+      const [, url] = /^db: it is a Git submodule.*add \{url: "(.*?)"\} to spec.content.remotes/.exec(
+        message,
+      ) ?? [message];
+      await releases.patch({ spec: { content: { remotes: [{ url, secretRef: git.secretRef }] } } });
+      await releases.ready('Applied');
+      expect(await releases.find('configmaps/two')).toEqual(before);
+    },
+  );
 
   test('applies the highest tag of a range, and a given commit', async () => {
     const repository = await Repository.create();
@@ -67,7 +72,7 @@ describe('A git source over HTTPS', () => {
   });
 });
 
-test('A git source over ssh needs the key and the known host of its Secret', async () => {
+test('A git source over ssh needs the key and the known host of its Secret', LONG_ONLY, async () => {
   const repository = await Repository.create();
   const commit = await repository.commit({ 'a.yaml': configMapYaml('one') });
   const server = await SshServer.start();

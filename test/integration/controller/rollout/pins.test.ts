@@ -125,7 +125,7 @@ describe('While a Release is pinned', () => {
     return template.metadata.annotations?.['convoy.kumodo.io/test-fail'];
   }
 
-  test('the deadline of the pinned render has no effect', async () => {
+  test('the deadline of the pinned render has no effect', LONG_ONLY, async () => {
     await releases.create({ source: { inline: version({}) }, ...policy('OnReleaseFailure', '10m') });
     await releases.until(rolloutIs('Succeeded'));
     await releases.inline(version({ fail: 'crash' }));
@@ -150,7 +150,7 @@ describe('While a Release is pinned', () => {
     expect(await deployed()).toBe('crash');
   });
 
-  test('a failed wave is reported, and nothing is rolled back', async () => {
+  test('a failed wave is reported, and nothing is rolled back', LONG_ONLY, async () => {
     await releases.create({ source: { inline: version({}, GATE) }, ...policy('OnWaveFailure', '1m') });
     await releases.until(rolloutIs('Succeeded'));
     await releases.inline(version({ fail: 'crash' }, GATE));

@@ -241,7 +241,7 @@ describe('A Release that is rolled back', () => {
     expect(await deployed()).toBe('well');
   });
 
-  test('applies the failed render again when a sync is forced', async () => {
+  test('applies the failed render again when a sync is forced', LONG_ONLY, async () => {
     const back = await rolledBack();
     await releases.requestSync('again', { force: true });
     const begun = await releases.until(rolloutIs('Progressing'));
@@ -279,12 +279,16 @@ describe('A Release that is rolled back', () => {
   );
 });
 
-test('A Release whose last healthy render is lost is not rolled back, and reports this', async () => {
-  await healthy(specOf('OnReleaseFailure'));
-  await loseRenders();
-  await releases.inline(version(2, { fail: 'crash' }));
-  const failed = await releases.until(rolloutIs('Failed'));
-  expect(failed.status?.rollout?.message).toContain('not rolled back: render sha256:');
-  expect(failed.status?.rollout?.message).toContain('the render store does not hold all of it');
-  expect(await deployed()).toBe('crash');
-});
+test(
+  'A Release whose last healthy render is lost is not rolled back, and reports this',
+  LONG_ONLY,
+  async () => {
+    await healthy(specOf('OnReleaseFailure'));
+    await loseRenders();
+    await releases.inline(version(2, { fail: 'crash' }));
+    const failed = await releases.until(rolloutIs('Failed'));
+    expect(failed.status?.rollout?.message).toContain('not rolled back: render sha256:');
+    expect(failed.status?.rollout?.message).toContain('the render store does not hold all of it');
+    expect(await deployed()).toBe('crash');
+  },
+);

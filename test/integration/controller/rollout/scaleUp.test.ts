@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readyMessage } from '../../../support/releases.ts';
 import { configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -60,7 +61,7 @@ test('Scaling up during a rollout does not restart its deadline', async () => {
   expect(failed.status?.rollout?.startedAt).toBe(begun.status?.rollout?.startedAt);
 });
 
-test('Scaling up while a wave waits for health does not restart its timeout', async () => {
+test('Scaling up while a wave waits for health does not restart its timeout', LONG_ONLY, async () => {
   const gate = { strategy: 'waitForHealthyWithTimeout', timeout: LIMIT };
   await releases.create({ source: { inline: source({ fail: 'unready' }, gate) }, healthAssessment: {} });
   const held = await releases.ready('WaitingForWaveHealth');

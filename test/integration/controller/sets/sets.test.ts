@@ -93,84 +93,88 @@ test('A Release whose folder has become a submodule is not deleted without appro
 
 const GOOD = configMapYaml('web-${cluster}', { color: 'blue' });
 
-test('A bad commit stops at the canary, a revert repairs only that, and a commit elsewhere writes nothing', async () => {
-  const repository = await Repository.create();
-  await repository.commit({
-    'apps/web/a.yaml': GOOD,
-    'apps/db/a.yaml': configMapYaml('db-${cluster}'),
-    'apps/db/kustomization.yaml': 'resources: [a.yaml]',
-  });
-  const { git } = await serveRepository(releases, repository);
-  for (const name of ['staging', 'prod']) await set.addCluster(name, { addons: 'true' });
-  await set.create({
-    interval: '1s',
-    generators: [
-      { as: 'cluster', clusters: { selector: { matchLabels: { addons: 'true' } } } },
-      { as: 'app', folders: { source: { git }, include: ['apps/*'] } },
-    ],
-    template: {
-      metadata: {
-        name: '<< app.name >>-<< cluster.name >>',
-        labels: { 'convoy.kumodo.io/account': '<< cluster.name >>' },
+test(
+  'A bad commit stops at the canary, a revert repairs only that, and a commit elsewhere writes nothing',
+  LONG_ONLY,
+  async () => {
+    const repository = await Repository.create();
+    await repository.commit({
+      'apps/web/a.yaml': GOOD,
+      'apps/db/a.yaml': configMapYaml('db-${cluster}'),
+      'apps/db/kustomization.yaml': 'resources: [a.yaml]',
+    });
+    const { git } = await serveRepository(releases, repository);
+    for (const name of ['staging', 'prod']) await set.addCluster(name, { addons: 'true' });
+    await set.create({
+      interval: '1s',
+      generators: [
+        { as: 'cluster', clusters: { selector: { matchLabels: { addons: 'true' } } } },
+        { as: 'app', folders: { source: { git }, include: ['apps/*'] } },
+      ],
+      template: {
+        metadata: {
+          name: '<< app.name >>-<< cluster.name >>',
+          labels: { 'convoy.kumodo.io/account': '<< cluster.name >>' },
+        },
+        spec: {
+          source: { git },
+          content: { path: '<< app.path >>', type: 'auto', variables: { cluster: '<< cluster.name >>' } },
+          healthAssessment: {},
+        },
       },
-      spec: {
-        source: { git },
-        content: { path: '<< app.path >>', type: 'auto', variables: { cluster: '<< cluster.name >>' } },
-        healthAssessment: {},
-      },
-    },
-    fleet: { ownAccounts: ['staging'], canary: { soak: '1s' }, waves: [{ soak: '1s' }] },
-  });
-  const first = await set.until('ReleasesReady', '4 Releases');
-  expect((await releases.get('db-prod')).status?.contentType).toBe('kustomize');
-  const untouched = { 'db-prod': 1, 'db-staging': 1, 'web-prod': 1 };
+      fleet: { ownAccounts: ['staging'], canary: { soak: '1s' }, waves: [{ soak: '1s' }] },
+    });
+    const first = await set.until('ReleasesReady', '4 Releases');
+    expect((await releases.get('db-prod')).status?.contentType).toBe('kustomize');
+    const untouched = { 'db-prod': 1, 'db-staging': 1, 'web-prod': 1 };
 
-  await repository.commit({
-    'apps/web/a.yaml': configMapYaml('web-${cluster}', { 'not valid': 'red' }),
-    'apps/new/a.yaml': configMapYaml('new-${cluster}'),
-  });
-  await set.until('RolloutStopped', '2 Releases (new-prod, new-staging) will be created');
-  expect(await set.generations()).toEqual({ ...untouched, 'web-staging': 2 });
-  expect((await run('status', SET)).stdout).toMatch(
-    /^staging +AllHealthy \w{7} +DryRunFailed \w{7}$|^staging +Applied \w{7} +DryRunFailed \w{7}$/m,
-  );
+    await repository.commit({
+      'apps/web/a.yaml': configMapYaml('web-${cluster}', { 'not valid': 'red' }),
+      'apps/new/a.yaml': configMapYaml('new-${cluster}'),
+    });
+    await set.until('RolloutStopped', '2 Releases (new-prod, new-staging) will be created');
+    expect(await set.generations()).toEqual({ ...untouched, 'web-staging': 2 });
+    expect((await run('status', SET)).stdout).toMatch(
+      /^staging +AllHealthy \w{7} +DryRunFailed \w{7}$|^staging +Applied \w{7} +DryRunFailed \w{7}$/m,
+    );
 
-  await repository.commit({ 'apps/web/a.yaml': GOOD });
-  await set.until('ReleasesReady', `6 Releases ready at revision ${first.status?.revision ?? ''}`);
-  const repaired = { ...untouched, 'web-staging': 3, 'new-prod': 1, 'new-staging': 1 };
-  expect(await set.generations()).toEqual(repaired);
+    await repository.commit({ 'apps/web/a.yaml': GOOD });
+    await set.until('ReleasesReady', `6 Releases ready at revision ${first.status?.revision ?? ''}`);
+    const repaired = { ...untouched, 'web-staging': 3, 'new-prod': 1, 'new-staging': 1 };
+    expect(await set.generations()).toEqual(repaired);
 
-  await repository.commit({ 'README.md': 'hello', 'apps/web/notes.txt': 'hello' });
-  expect((await run('plan', SET)).stdout).toContain(
-    '0 to create, 0 to change, 0 to delete; 6 Releases unchanged',
-  );
-  const commit = await repository.commit({
-    'apps/web/a.yaml': configMapYaml('web-${cluster}', { color: 'green' }),
-  });
-  await set.until('ReleasesReady', commit.slice(0, 7));
-  expect(await set.generations()).toEqual({ ...repaired, 'web-staging': 4, 'web-prod': 2 });
-  expect(await releases.dataOf('web-prod')).toEqual({ color: 'green' });
+    await repository.commit({ 'README.md': 'hello', 'apps/web/notes.txt': 'hello' });
+    expect((await run('plan', SET)).stdout).toContain(
+      '0 to create, 0 to change, 0 to delete; 6 Releases unchanged',
+    );
+    const commit = await repository.commit({
+      'apps/web/a.yaml': configMapYaml('web-${cluster}', { color: 'green' }),
+    });
+    await set.until('ReleasesReady', commit.slice(0, 7));
+    expect(await set.generations()).toEqual({ ...repaired, 'web-staging': 4, 'web-prod': 2 });
+    expect(await releases.dataOf('web-prod')).toEqual({ color: 'green' });
 
-  const back = (version: string) =>
-    convoy([
-      'fleet',
-      'set-version',
-      SET,
-      version,
-      '--expedite',
-      '--reason',
-      'a test',
-      '-n',
-      releases.namespace,
-    ]);
-  expect((await back('unknown')).stderr).toContain('is no stored revision');
-  await back(first.status?.revision ?? '');
-  await expect.poll(() => releases.dataOf('web-prod'), { timeout: 30_000 }).toEqual({ color: 'blue' });
-  await set.until('RolloutStopped', 'the Fleet is held');
-  expect(Object.keys(await set.generations())).toHaveLength(6);
-  const why = async () => (await convoy(['fleet', 'why', SET, '-n', releases.namespace])).stdout;
-  await expect.poll(why, { timeout: 30_000 }).toMatch(/is held at[^]*kubectl convoy fleet clear-hold/);
-});
+    const back = (version: string) =>
+      convoy([
+        'fleet',
+        'set-version',
+        SET,
+        version,
+        '--expedite',
+        '--reason',
+        'a test',
+        '-n',
+        releases.namespace,
+      ]);
+    expect((await back('unknown')).stderr).toContain('is no stored revision');
+    await back(first.status?.revision ?? '');
+    await expect.poll(() => releases.dataOf('web-prod'), { timeout: 30_000 }).toEqual({ color: 'blue' });
+    await set.until('RolloutStopped', 'the Fleet is held');
+    expect(Object.keys(await set.generations())).toHaveLength(6);
+    const why = async () => (await convoy(['fleet', 'why', SET, '-n', releases.namespace])).stdout;
+    await expect.poll(why, { timeout: 30_000 }).toMatch(/is held at[^]*kubectl convoy fleet clear-hold/);
+  },
+);
 
 test('`set plan` does not announce the deletion of a Release that says prune: disabled', async () => {
   await set.create({ generators: listOf('a', 'b'), template: template(), prune: { orphaned: true } });

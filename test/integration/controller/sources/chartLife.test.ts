@@ -27,7 +27,7 @@ function web({ unreadyIn = -1, label = 'web' } = {}): string {
   return `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {selector: {matchLabels: {app: "${label}"}}, template: ${template}}\n`;
 }
 
-test('Two Releases share a CRD, which gains fields and loses none', async () => {
+test('Two Releases share a CRD, which gains fields and loses none', LONG_ONLY, async () => {
   const group = `${releases.namespace}.example`;
   const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/orders.${group}`;
   onTestFinished(() => releases.cluster.api.must('DELETE', path).then(() => undefined));
@@ -153,17 +153,21 @@ test('A hook may delete an object whose immutable field changes', LONG_ONLY, asy
   expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('immutable');
 });
 
-test('A post-install hook that has waited in vain runs with the corrected values, and only then', async () => {
-  await create([ROUND, web({ unreadyIn: 1 }), hookJob('seed', 'post-install')], { healthAssessment: {} });
-  await releases.until(says('postSync hook seed waits until all objects are healthy'));
-  await setRound(releases, 2);
-  await releases.ready('Applied');
-  const first = await jobUid('seed');
-  expect(first).toBeDefined();
-  await setRound(releases, 3);
-  await releases.ready('Applied');
-  expect(await jobUid('seed')).toBe(first);
-});
+test(
+  'A post-install hook that has waited in vain runs with the corrected values, and only then',
+  LONG_ONLY,
+  async () => {
+    await create([ROUND, web({ unreadyIn: 1 }), hookJob('seed', 'post-install')], { healthAssessment: {} });
+    await releases.until(says('postSync hook seed waits until all objects are healthy'));
+    await setRound(releases, 2);
+    await releases.ready('Applied');
+    const first = await jobUid('seed');
+    expect(first).toBeDefined();
+    await setRound(releases, 3);
+    await releases.ready('Applied');
+    expect(await jobUid('seed')).toBe(first);
+  },
+);
 
 test('The setting that Ready names lets a hook run before its pods are ready', LONG_ONLY, async () => {
   await create([web({ unreadyIn: 1 }), hookJob('migrate', 'post-install')], { healthAssessment: {} });
@@ -173,23 +177,27 @@ test('The setting that Ready names lets a hook run before its pods are ready', L
   expect(await jobUid('migrate')).toBeDefined();
 });
 
-test('A failed rollback hook stops the rollback, until the Release goes on without it', async () => {
-  await create(
-    [
-      ROUND,
-      hookJob('check', 'post-upgrade', { failsIn: 2 }),
-      hookJob('undo', 'pre-rollback', { failsIn: 1 }),
-    ],
-    { healthAssessment: { deadline: '1h' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
-  );
-  await releases.ready('Applied');
-  await setRound(releases, 2);
-  await releases.until(says('set spec.content.helm.rollbackHooks: false'));
-  expect(await releases.dataOf('web')).toEqual({ round: '2' });
-  await setHelm({ rollbackHooks: false });
-  await releases.ready('RolledBack');
-  expect(await releases.dataOf('web')).toEqual({ round: '1' });
-});
+test(
+  'A failed rollback hook stops the rollback, until the Release goes on without it',
+  LONG_ONLY,
+  async () => {
+    await create(
+      [
+        ROUND,
+        hookJob('check', 'post-upgrade', { failsIn: 2 }),
+        hookJob('undo', 'pre-rollback', { failsIn: 1 }),
+      ],
+      { healthAssessment: { deadline: '1h' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
+    );
+    await releases.ready('Applied');
+    await setRound(releases, 2);
+    await releases.until(says('set spec.content.helm.rollbackHooks: false'));
+    expect(await releases.dataOf('web')).toEqual({ round: '2' });
+    await setHelm({ rollbackHooks: false });
+    await releases.ready('RolledBack');
+    expect(await releases.dataOf('web')).toEqual({ round: '1' });
+  },
+);
 
 test('A stranded version whose rollback has hooks asks for a pin, which runs them', LONG_ONLY, async () => {
   const broken = '{{ if eq (int .Values.round) 3 }}{{ fail "typo" }}{{ end }}\n';

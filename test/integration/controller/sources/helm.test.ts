@@ -5,6 +5,7 @@ import { CHART } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -41,7 +42,7 @@ describe('A Helm chart', () => {
     expect(kept?.metadata).toMatchObject({ annotations: { [PRUNE]: 'disabled' } });
   });
 
-  test('follows a value with targetPath, which wins over its own values', async () => {
+  test('follows a value with targetPath, which wins over its own values', LONG_ONLY, async () => {
     await releases.createConfigMap('values', { data: { size: 'large' } });
     const valuesFrom = [
       { kind: 'ConfigMap' as const, name: 'values', key: 'size', targetPath: 'cache.size' },

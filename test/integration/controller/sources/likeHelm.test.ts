@@ -10,7 +10,7 @@ useController(cluster);
 
 /** A sequence mostly waits for pods. */
 const AT_ONCE = 8;
-const seeds = Array.from({ length: repeats({ short: 2, long: 40 }) }, (_, index) => SEED + index);
+const seeds = Array.from({ length: repeats({ short: 1, long: 40 }) }, (_, index) => SEED + index);
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
 
 test.each(groups)('Charts live as they do under helm, from the seed %i on', async (...group) => {

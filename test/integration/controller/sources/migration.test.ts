@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
 import { examplePath, releasesFor, TOOLS } from '../../../support/migrationExamples.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -24,25 +25,29 @@ test.each(TOOLS)('The example in the guide for users of %s becomes ready', async
   for (const { metadata } of examples) await releases.ready('Applied', metadata.name);
 });
 
-test('Objects that Helm has applied are adopted and given back without being created again', async () => {
-  const before = ['-f', examplePath('helm', 'before.yaml'), '-l', 'app.kubernetes.io/managed-by=Helm'];
-  const asHelm = ['--server-side', '--field-manager=helm', '--force-conflicts'];
-  await releases.cluster.kubectl('apply', '-n', releases.namespace, ...asHelm, ...before);
-  const existing = await identities();
-  expect(existing).toEqual([
-    [expect.any(String), undefined],
-    [expect.any(String), 1],
-  ]);
+test(
+  'Objects that Helm has applied are adopted and given back without being created again',
+  LONG_ONLY,
+  async () => {
+    const before = ['-f', examplePath('helm', 'before.yaml'), '-l', 'app.kubernetes.io/managed-by=Helm'];
+    const asHelm = ['--server-side', '--field-manager=helm', '--force-conflicts'];
+    await releases.cluster.kubectl('apply', '-n', releases.namespace, ...asHelm, ...before);
+    const existing = await identities();
+    expect(existing).toEqual([
+      [expect.any(String), undefined],
+      [expect.any(String), 1],
+    ]);
 
-  const [release] = await releasesFor('helm');
-  if (release === undefined) throw new Error('the example has no Release');
-  await create(release);
-  const { name } = release.metadata;
-  await releases.ready('Applied', name);
-  expect((await releases.listed()).sort()).toEqual(['settings', 'web']);
-  expect(await identities()).toEqual(existing);
+    const [release] = await releasesFor('helm');
+    if (release === undefined) throw new Error('the example has no Release');
+    await create(release);
+    const { name } = release.metadata;
+    await releases.ready('Applied', name);
+    expect((await releases.listed()).sort()).toEqual(['settings', 'web']);
+    expect(await identities()).toEqual(existing);
 
-  await releases.patch({ spec: { syncPolicy: { deletionPolicy: 'Orphan' } } }, name);
-  await releases.deleteAndWait(name);
-  expect(await identities()).toEqual(existing);
-});
+    await releases.patch({ spec: { syncPolicy: { deletionPolicy: 'Orphan' } } }, name);
+    await releases.deleteAndWait(name);
+    expect(await identities()).toEqual(existing);
+  },
+);

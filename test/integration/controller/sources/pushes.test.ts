@@ -35,64 +35,72 @@ const statusesOf = (commit: string) =>
     .at(`/projects/1/statuses/${commit}`)
     .map(({ name = '', state = '' }) => `${name.replace(releases.namespace, 'NS')} ${state}`);
 
-test('A push to any process reaches Releases and sets, applies nothing in manual mode, and the commit gets its statuses', async () => {
-  const repository = await Repository.create();
-  await repository.commit({
-    'a/a.yaml': configMapYaml('a', { v: '1' }),
-    'b/b.yaml': configMapYaml('b', { v: '1' }),
-    'c/c.yaml': configMapYaml('c', { v: '1' }),
-  });
-  const { git } = await serveRepository(releases, repository);
-  await releases.createSecret('gitlab', { url: receiver.url('/projects/1'), token: 'glpat' });
-  const notifications = [{ format: 'GitLab' as const, secretRef: { name: 'gitlab' } }];
-  const specOf = (path: string) => ({ source: { git }, content: { path }, interval: '1h' });
-  await releases.create({ ...specOf('a'), notifications });
-  await releases.create(specOf('b'), { name: 'manual' });
-  const template = { metadata: { name: '<< one.name >>' }, spec: specOf('c') };
-  await set.create({
-    generators: [{ as: 'one', list: [{ name: 'c' }] }],
-    template,
-    interval: '1h',
-    notifications,
-  });
-  await Promise.all([
-    releases.ready('Applied'),
-    releases.ready('Applied', 'manual'),
-    set.until('ReleasesReady'),
-  ]);
-  await releases.patch({ spec: { syncPolicy: { mode: 'Manual' } } }, 'manual');
+test(
+  'A push to any process reaches Releases and sets, applies nothing in manual mode, and the commit gets its statuses',
+  LONG_ONLY,
+  async () => {
+    const repository = await Repository.create();
+    await repository.commit({
+      'a/a.yaml': configMapYaml('a', { v: '1' }),
+      'b/b.yaml': configMapYaml('b', { v: '1' }),
+      'c/c.yaml': configMapYaml('c', { v: '1' }),
+    });
+    const { git } = await serveRepository(releases, repository);
+    await releases.createSecret('gitlab', { url: receiver.url('/projects/1'), token: 'glpat' });
+    const notifications = [{ format: 'GitLab' as const, secretRef: { name: 'gitlab' } }];
+    const specOf = (path: string) => ({ source: { git }, content: { path }, interval: '1h' });
+    await releases.create({ ...specOf('a'), notifications });
+    await releases.create(specOf('b'), { name: 'manual' });
+    const template = { metadata: { name: '<< one.name >>' }, spec: specOf('c') };
+    await set.create({
+      generators: [{ as: 'one', list: [{ name: 'c' }] }],
+      template,
+      interval: '1h',
+      notifications,
+    });
+    await Promise.all([
+      releases.ready('Applied'),
+      releases.ready('Applied', 'manual'),
+      set.until('ReleasesReady'),
+    ]);
+    await releases.patch({ spec: { syncPolicy: { mode: 'Manual' } } }, 'manual');
 
-  // This one has no Release, like a replica on standby.
-  const other = await ControllerProcess.start(releases.cluster.kubeconfigPath, [
-    ...PUSHES,
-    '--namespace=default',
-  ]);
-  const second = await repository.commit(
-    Object.fromEntries(
-      ['a', 'b', 'c'].map((name) => [`${name}/${name}.yaml`, configMapYaml(name, { v: '2' })]),
-    ),
-  );
-  await push(other);
-  await other.stop();
-  await expect
-    .poll(() => statusesOf(second))
-    .toEqual(expect.arrayContaining(['convoy/eu/NS/app success', 'convoy/eu/NS/releaseset/addons success']));
-  await releases.ready('WaitingForSync', 'manual');
-  expect(await Promise.all(['a', 'b', 'c'].map((name) => releases.dataOf(name)))).toEqual([
-    { v: '2' },
-    { v: '1' },
-    { v: '2' },
-  ]);
+    // This one has no Release, like a replica on standby.
+    const other = await ControllerProcess.start(releases.cluster.kubeconfigPath, [
+      ...PUSHES,
+      '--namespace=default',
+    ]);
+    const second = await repository.commit(
+      Object.fromEntries(
+        ['a', 'b', 'c'].map((name) => [`${name}/${name}.yaml`, configMapYaml(name, { v: '2' })]),
+      ),
+    );
+    await push(other);
+    await other.stop();
+    await expect
+      .poll(() => statusesOf(second))
+      .toEqual(
+        expect.arrayContaining(['convoy/eu/NS/app success', 'convoy/eu/NS/releaseset/addons success']),
+      );
+    await releases.ready('WaitingForSync', 'manual');
+    expect(await Promise.all(['a', 'b', 'c'].map((name) => releases.dataOf(name)))).toEqual([
+      { v: '2' },
+      { v: '1' },
+      { v: '2' },
+    ]);
 
-  // It follows the other one so soon that its fetch has to wait.
-  const broken = await repository.commit({ 'a/a.yaml': 'a: [' });
-  await push(releases.controller);
-  await expect.poll(() => statusesOf(broken), { timeout: 30_000 }).toEqual(['convoy/eu/NS/app failed']);
-  await releases.restartController();
-  await expect.poll(() => statusesOf(broken)).toEqual(['convoy/eu/NS/app failed', 'convoy/eu/NS/app failed']);
-}, 60_000);
+    // It follows the other one so soon that its fetch has to wait.
+    const broken = await repository.commit({ 'a/a.yaml': 'a: [' });
+    await push(releases.controller);
+    await expect.poll(() => statusesOf(broken), { timeout: 30_000 }).toEqual(['convoy/eu/NS/app failed']);
+    await releases.restartController();
+    await expect
+      .poll(() => statusesOf(broken))
+      .toEqual(['convoy/eu/NS/app failed', 'convoy/eu/NS/app failed']);
+  },
+);
 
-test('A set whose Releases read no Git reports on the commit of its generator', async () => {
+test('A set whose Releases read no Git reports on the commit of its generator', LONG_ONLY, async () => {
   const repository = await Repository.create();
   const commit = await repository.commit({ 'versions/a.yaml': 'v: one' });
   const { git } = await serveRepository(releases, repository);

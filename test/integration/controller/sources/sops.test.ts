@@ -5,6 +5,7 @@ import { tarGzOf } from '../../../support/archive.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { NAME, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 const convoy = useConvoy(releases.cluster);
@@ -40,36 +41,40 @@ async function expectHidden(): Promise<void> {
     expect(shown).not.toContain(form);
 }
 
-test('Files of each format are applied, and what cannot be decrypted changes nothing', async () => {
-  const files = {
-    ...Object.fromEntries(
-      ['secret.yaml', 'secret.json', 'app.env', 'blob.bin'].map((name) => [name, fixture(name)]),
-    ),
-    'kustomization.yaml': `resources: [secret.yaml, secret.json]
+test(
+  'Files of each format are applied, and what cannot be decrypted changes nothing',
+  LONG_ONLY,
+  async () => {
+    const files = {
+      ...Object.fromEntries(
+        ['secret.yaml', 'secret.json', 'app.env', 'blob.bin'].map((name) => [name, fixture(name)]),
+      ),
+      'kustomization.yaml': `resources: [secret.yaml, secret.json]
 generatorOptions: {disableNameSuffixHash: true}
 secretGenerator: [{name: from-env, envs: [app.env]}, {name: from-binary, files: [blob.bin]}]
 `,
-  };
-  await releases.createConfigMap('source', archive(files));
-  await releases.create({ source, content: { type: 'kustomize' } });
-  expect(readyMessage(await releases.ready('RenderFailed'))).toMatch(/SOPS.*content\.decryption/);
+    };
+    await releases.createConfigMap('source', archive(files));
+    await releases.create({ source, content: { type: 'kustomize' } });
+    expect(readyMessage(await releases.ready('RenderFailed'))).toMatch(/SOPS.*content\.decryption/);
 
-  await releases.createSecret('key', { 'a.agekey': fixture('test.agekey') });
-  await releases.patch({ spec: { content: { decryption } } });
-  await releases.ready('Applied');
-  for (const name of ['from-yaml', 'from-json', 'from-env', 'from-binary'])
-    expect((await valuesOf(name)).join(), name).toContain(PLAIN);
+    await releases.createSecret('key', { 'a.agekey': fixture('test.agekey') });
+    await releases.patch({ spec: { content: { decryption } } });
+    await releases.ready('Applied');
+    for (const name of ['from-yaml', 'from-json', 'from-env', 'from-binary'])
+      expect((await valuesOf(name)).join(), name).toContain(PLAIN);
 
-  const env = { SOPS_AGE_KEY: await generateX25519Identity() };
-  const { stderr } = await convoy(['release', 'diff', NAME, '-n', releases.namespace], { env });
-  expect(stderr).toContain('this is about your key');
+    const env = { SOPS_AGE_KEY: await generateX25519Identity() };
+    const { stderr } = await convoy(['release', 'diff', NAME, '-n', releases.namespace], { env });
+    expect(stderr).toContain('this is about your key');
 
-  const changed = fixture('secret.yaml').replace('name: from-yaml', 'name: stolen');
-  await releases.patchConfigMap('source', archive({ ...files, 'secret.yaml': changed }));
-  expect(readyMessage(await releases.ready('RenderFailed'))).toMatch(/secret\.yaml/);
-  expect(await releases.find('secrets/stolen')).toBeUndefined();
-  await expectHidden();
-});
+    const changed = fixture('secret.yaml').replace('name: from-yaml', 'name: stolen');
+    await releases.patchConfigMap('source', archive({ ...files, 'secret.yaml': changed }));
+    expect(readyMessage(await releases.ready('RenderFailed'))).toMatch(/secret\.yaml/);
+    expect(await releases.find('secrets/stolen')).toBeUndefined();
+    await expectHidden();
+  },
+);
 
 test('Decrypted values of a chart are hidden, also where the chart prints them', async () => {
   const chart = (template: string) =>

@@ -4,6 +4,7 @@ import { RefusingPolicy } from '../../../support/admissionPolicy.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, resultOfSync, rolloutIs, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -70,7 +71,7 @@ describe('In manual mode, a render', () => {
     expect(await releases.find('configmaps/web')).toBeUndefined();
   });
 
-  test('gets its dry run also if the sync of the render before it has failed', async () => {
+  test('gets its dry run also if the sync of the render before it has failed', LONG_ONLY, async () => {
     await createApplied({ healthAssessment: {} });
     await edit('red');
     const { api } = releases.cluster;
@@ -128,21 +129,25 @@ describe('In manual mode, a render', () => {
     );
   });
 
-  test('that fails is rolled back without a request, also after a restart of the controller', async () => {
-    await createApplied({
-      healthAssessment: { deadline: '4s' },
-      failurePolicy: { rollback: 'OnReleaseFailure' },
-    });
-    await releases.until(rolloutIs('Succeeded'));
-    await releases.inline(sourceOf(deploymentIn({ wave: 0 }, 'store', { fail: 'crash' })));
-    await releases.ready('WaitingForSync');
-    await releases.requestSyncAndWait('go');
-    await releases.restartController();
-    const back = await releases.until(rolloutIs('RolledBack'));
-    expect(condition(back, 'Applied')).toMatchObject({ status: 'True', reason: 'RolledBack' });
-    expect(await colorOf()).toBe('green');
-    expect(await releases.find('deployments/store', '/apis/apps/v1')).toBeUndefined();
-  });
+  test(
+    'that fails is rolled back without a request, also after a restart of the controller',
+    LONG_ONLY,
+    async () => {
+      await createApplied({
+        healthAssessment: { deadline: '4s' },
+        failurePolicy: { rollback: 'OnReleaseFailure' },
+      });
+      await releases.until(rolloutIs('Succeeded'));
+      await releases.inline(sourceOf(deploymentIn({ wave: 0 }, 'store', { fail: 'crash' })));
+      await releases.ready('WaitingForSync');
+      await releases.requestSyncAndWait('go');
+      await releases.restartController();
+      const back = await releases.until(rolloutIs('RolledBack'));
+      expect(condition(back, 'Applied')).toMatchObject({ status: 'True', reason: 'RolledBack' });
+      expect(await colorOf()).toBe('green');
+      expect(await releases.find('deployments/store', '/apis/apps/v1')).toBeUndefined();
+    },
+  );
 });
 
 describe('In manual mode, drift', () => {
@@ -178,7 +183,7 @@ describe('In manual mode, drift', () => {
     expect(await releases.find('configmaps/web')).toBeUndefined();
   });
 
-  test('is reported by a controller that was just started, which applies nothing', async () => {
+  test('is reported by a controller that was just started, which applies nothing', LONG_ONLY, async () => {
     await createApplied();
     const before = await releases.find('configmaps/web');
     await releases.controller.stop();

@@ -3,6 +3,7 @@ import { SYNC } from '../../../../api/annotations.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, NAME, resultOfSync, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -57,7 +58,7 @@ test('A sync request stays in progress while a wave waits, and is superseded by 
   expect(resultOfSync(replaced, 'two')).toMatch(/^Superseded by sha256:/);
 });
 
-test('A forced sync restarts the timeouts of the waves', async () => {
+test('A forced sync restarts the timeouts of the waves', LONG_ONLY, async () => {
   const source = sourceOf(
     deploymentIn({ wave: 0 }, 'store', { fail: 'unready' }),
     configMapIn(GATE, 'front'),

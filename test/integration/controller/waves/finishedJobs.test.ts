@@ -112,31 +112,35 @@ test('A rollback does not run Jobs again that were complete in the previous rend
 test.for([
   ['has failed', { fail: 'exit' }, true],
   ['still runs', { delay: '1h' }, false],
-] as const)('A rollback does not repeat a Job in the place of one that %s', async ([, fate, stays]) => {
-  const lasting = (job: Job) =>
-    jobYaml(job)
-      .replace('"ttlSecondsAfterFinished":0,', '')
-      .replace('"migrate"', '"migrate","annotations":{"convoy.kumodo.io/update-policy":"Recreate"}');
-  await releases.create({
-    source: { inline: lasting({}) },
-    healthAssessment: { deadline: '5m' },
-    failurePolicy: { rollback: 'OnReleaseFailure' },
-  });
-  await releases.until(({ status }) => status?.rollout?.state === 'Succeeded');
-  await releases.inline(lasting({ image: 'two', ...fate }));
-  await expect.poll(runs).toBe(2);
-  await healthIs(stays ? 'Degraded' : 'Progressing');
-  await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
-  await releases.ready('RolledBack');
-  await releases.restartController();
-  const diff = await convoy(['release', 'diff', 'app', '--to', '1', '-n', releases.namespace]);
-  expect(diff).toMatchObject({ code: 0 });
-  await releases.patch({ spec: { pin: { history: 1 } } });
-  await releases.ready('Pinned');
-  if (stays) expect(await releases.find('jobs/migrate', JOBS)).toBeDefined();
-  else await releases.untilGone('jobs', 'migrate');
-  expect(await runs()).toBe(2);
-});
+] as const)(
+  'A rollback does not repeat a Job in the place of one that %s',
+  LONG_ONLY,
+  async ([, fate, stays]) => {
+    const lasting = (job: Job) =>
+      jobYaml(job)
+        .replace('"ttlSecondsAfterFinished":0,', '')
+        .replace('"migrate"', '"migrate","annotations":{"convoy.kumodo.io/update-policy":"Recreate"}');
+    await releases.create({
+      source: { inline: lasting({}) },
+      healthAssessment: { deadline: '5m' },
+      failurePolicy: { rollback: 'OnReleaseFailure' },
+    });
+    await releases.until(({ status }) => status?.rollout?.state === 'Succeeded');
+    await releases.inline(lasting({ image: 'two', ...fate }));
+    await expect.poll(runs).toBe(2);
+    await healthIs(stays ? 'Degraded' : 'Progressing');
+    await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
+    await releases.ready('RolledBack');
+    await releases.restartController();
+    const diff = await convoy(['release', 'diff', 'app', '--to', '1', '-n', releases.namespace]);
+    expect(diff).toMatchObject({ code: 0 });
+    await releases.patch({ spec: { pin: { history: 1 } } });
+    await releases.ready('Pinned');
+    if (stays) expect(await releases.find('jobs/migrate', JOBS)).toBeDefined();
+    else await releases.untilGone('jobs', 'migrate');
+    expect(await runs()).toBe(2);
+  },
+);
 
 test(
   'A pin is not ready while the running Job of the later version cannot be deleted',
@@ -222,7 +226,7 @@ test('A Job that failed and was deleted is Degraded, and does not run again by i
   expect(await runs()).toBe(1);
 });
 
-test('A forced sync that is interrupted after its Job ran does not run it again', async () => {
+test('A forced sync that is interrupted after its Job ran does not run it again', LONG_ONLY, async () => {
   const HOLD = 'example.com/hold';
   const account = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: old}\n';
   const accounts = `/api/v1/namespaces/${releases.namespace}/serviceaccounts`;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Behaviour, HOUR, MINUTE, World } from './world.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const only = (version: string, behaviour: Behaviour): ConstructorParameters<typeof World>[0] => ({
   behaviour: (_, running) => (running === version ? behaviour : {}),
@@ -112,20 +113,24 @@ test.for<[string, Behaviour, string]>([
   expect(world.rollout.status?.pause).toMatchObject({ by: 'Gate', wave: 0, member: 'own/own-0', signal });
 });
 
-test('a wave that neither fails nor passes pauses after 60m. A paused rollout schedules nothing for a simulated week', () => {
-  const world = World.running('1.0.0');
-  world.behaviour = (_, version) => (version === '1.1.0' ? { updateMs: Infinity } : {});
-  world.edit({ version: '1.1.0' });
-  const from = world.nowMs;
-  world.run(3 * HOUR, () => world.state === 'Paused');
-  expect((world.nowMs - from) / MINUTE).toBeCloseTo(60, 0);
-  expect(world.rollout.status?.pause?.message).toBe('wave 0 did not complete within 60m');
-  const { writes } = world;
-  world.behaviour = () => ({});
-  world.run(7 * 24 * HOUR);
-  expect(world.updated('1.1.0')).toEqual(['own-0']);
-  expect(world.writes - writes).toBeLessThan(5);
-});
+test(
+  'a wave that neither fails nor passes pauses after 60m. A paused rollout schedules nothing for a simulated week',
+  LONG_ONLY,
+  () => {
+    const world = World.running('1.0.0');
+    world.behaviour = (_, version) => (version === '1.1.0' ? { updateMs: Infinity } : {});
+    world.edit({ version: '1.1.0' });
+    const from = world.nowMs;
+    world.run(3 * HOUR, () => world.state === 'Paused');
+    expect((world.nowMs - from) / MINUTE).toBeCloseTo(60, 0);
+    expect(world.rollout.status?.pause?.message).toBe('wave 0 did not complete within 60m');
+    const { writes } = world;
+    world.behaviour = () => ({});
+    world.run(7 * 24 * HOUR);
+    expect(world.updated('1.1.0')).toEqual(['own-0']);
+    expect(world.writes - writes).toBeLessThan(5);
+  },
+);
 
 test('the status names a member with a failing signal before those that only report nothing', () => {
   const world = World.running('1.0.0', { others: 60 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { HOUR, MINUTE, type SimulatedMember, World } from './world.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const ended = (world: World) => (): boolean => world.state === 'Completed' || world.state === 'Paused';
 const member = (world: World, name: string): SimulatedMember => world.members.get(name) as SimulatedMember;
@@ -170,7 +171,7 @@ test('a counter of a member in another shard that grew once passes later', () =>
   expect([world.state, world.rollout.status?.pause]).toEqual(['Completed', undefined]);
 });
 
-test('the status of a large paused rollout follows its members', () => {
+test('the status of a large paused rollout follows its members', LONG_ONLY, () => {
   const world = World.running('1.0.0', { others: 600, spec: { waves: [], pace: { maxConcurrent: 1000 } } });
   world.edit({ version: '1.1.0' });
   world.run(5 * HOUR, () => world.state === 'Running 1 Updating');

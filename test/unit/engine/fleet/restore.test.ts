@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { sized } from '../../../support/size.ts';
 import { HOUR, MINUTE, World } from './world.ts';
+
+/** Longer than a whole rollout takes. */
+const WAIT_MS = sized({ short: 2, long: 12 }) * HOUR;
 
 function inCanary(): World {
   const world = World.running('1.0.0');
@@ -19,12 +23,12 @@ describe.each([false, true])('A Fleet that is restored (with its records: %s)', 
     world.run(MINUTE);
     for (const _ of ['once', 'twice']) {
       world.restoreFleet(withRecords);
-      world.run(12 * HOUR);
+      world.run(WAIT_MS);
       expect([world.state, world.updated('1.1.0')]).toEqual([state, ['own-0']]);
       expect(world.rollout.status?.pause?.by).toBe(verb === 'Pause' ? 'Operator' : undefined);
     }
     world.act(again, again === 'SetVersion' ? { version: '1.1.0' } : {});
-    world.run(24 * HOUR);
+    world.run(2 * WAIT_MS);
     expect([world.state, world.updated('1.1.0').length]).toEqual(['Completed', world.members.size]);
   });
 
@@ -36,7 +40,7 @@ describe.each([false, true])('A Fleet that is restored (with its records: %s)', 
     world.run(12 * HOUR, () => world.state === 'Paused');
     const why = world.rollout.status?.pause?.message ?? 'no pause';
     world.restoreFleet(withRecords);
-    world.run(12 * HOUR);
+    world.run(WAIT_MS);
     expect([world.state, world.updated('1.1.0')]).toEqual(['Paused', ['own-0']]);
     expect(world.rollout.status?.pause).toMatchObject({
       by: 'Gate',
@@ -50,14 +54,14 @@ describe.each([false, true])('A Fleet that is restored (with its records: %s)', 
   test('completes a rollout that was running, and updates no member twice', () => {
     const world = inCanary();
     world.restoreFleet(withRecords);
-    world.run(24 * HOUR);
+    world.run(2 * WAIT_MS);
     expect([world.state, world.updated('1.1.0').length]).toEqual(['Completed', world.members.size]);
     expect(world.members.get('a0001-0')?.history).toHaveLength(1);
   });
 
   test('writes no member if its rollout had completed', () => {
     const world = inCanary();
-    world.run(24 * HOUR);
+    world.run(2 * WAIT_MS);
     world.onUpdate = ({ name }) => expect.fail(`${name} was written`);
     world.restoreFleet(withRecords);
     world.run(HOUR);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { HOUR, MINUTE, type SimulatedMember, World } from './world.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 // Members, Clusters and versions that come back, go away or were there before.
 
@@ -82,7 +83,7 @@ test('A signal of the whole Fleet has no control group', () => {
   expect(world.rollout.status?.pause).toMatchObject({ wave: 0, signal: 'errors' });
 });
 
-test('A stopped version that is wanted again gets no further while its members fail', () => {
+test('A stopped version that is wanted again gets no further while its members fail', LONG_ONLY, () => {
   let isBroken = false;
   const world = World.running('1.0.0', {
     others: 100,

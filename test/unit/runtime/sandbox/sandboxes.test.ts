@@ -7,6 +7,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { Sandboxes, type SandboxesOptions } from '../../../../runtime/sandbox/sandboxes.ts';
 import type { TestJob } from './testJobs.ts';
 import { WAIT_LIMIT_MS } from '../../../controlplane/limits.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const never = new AbortController().signal;
 const at = { group: 'one', signal: never };
@@ -57,18 +58,22 @@ test('a job ends with its signal, whether it runs or waits', async () => {
   expect(await made.run({ do: 'echo', value: 1 }, at)).toBe(1);
 });
 
-test('a group is sure of a quarter of the places, and the time limit begins with the work', async () => {
-  const made = sandboxes({ timeoutMs: 6_000 });
-  const order: string[] = [];
-  const run = async (group: string, ms: number): Promise<void> => {
-    await made.run({ do: 'wait', ms }, { group, signal: never });
-    order.push(group);
-  };
-  const slow = Array.from({ length: 21 }, () => run('slow', 1_500));
-  await run('quick', 0);
-  await Promise.all(slow);
-  expect(order.indexOf('quick')).toBeLessThan(5);
-});
+test(
+  'a group is sure of a quarter of the places, and the time limit begins with the work',
+  LONG_ONLY,
+  async () => {
+    const made = sandboxes({ timeoutMs: 6_000 });
+    const order: string[] = [];
+    const run = async (group: string, ms: number): Promise<void> => {
+      await made.run({ do: 'wait', ms }, { group, signal: never });
+      order.push(group);
+    };
+    const slow = Array.from({ length: 21 }, () => run('slow', 1_500));
+    await run('quick', 0);
+    await Promise.all(slow);
+    expect(order.indexOf('quick')).toBeLessThan(5);
+  },
+);
 
 test('a job can neither write files nor start connections', async () => {
   const server = createServer((_, response) => response.end());

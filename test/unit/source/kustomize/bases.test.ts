@@ -8,6 +8,7 @@ import { GitServer } from '../../../sources/gitServer.ts';
 import { Repository } from '../../../sources/repository.ts';
 import { fetchOptions, secretWith, testAuthority } from '../../../sources/standIn.ts';
 import { built, configMap, filesFrom, namesIn, type Texts } from './support.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 async function builtWith(
   fetch: BaseFetcher['fetch'],
@@ -23,7 +24,7 @@ async function builtWith(
   return await built(texts, content, { parts: { bases } });
 }
 
-test('A remote base is fetched at its ref, and only below an entry of remotes', async () => {
+test('A remote base is fetched at its ref, and only below an entry of remotes', LONG_ONLY, async () => {
   const repository = await Repository.create();
   const ca = await testAuthority();
   const server = await GitServer.start(repository.root, { ca });

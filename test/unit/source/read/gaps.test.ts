@@ -12,6 +12,7 @@ import { AGE_KEY, encrypted } from '../../../sources/sops.ts';
 import { testFolder } from '../../../sources/standIn.ts';
 import { type ArchiveEntry, tarGzOf } from '../../../support/archive.ts';
 import { configMap } from '../kustomize/support.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const file = (path: string, content: string): ArchiveEntry => ({ path, content });
 const link = (path: string, linkpath: string): ArchiveEntry => ({ path, type: 'SymbolicLink', linkpath });
@@ -261,7 +262,7 @@ test.each<[string, ArchiveEntry[], Content, RegExp]>([
 test.each([
   [1, /is not in the source/],
   [12, /too many files are read through links/],
-])('A kustomization that names itself through %i links to the root fails', async (length, why) => {
+])('A kustomization that names itself through %i links to the root fails', LONG_ONLY, async (length, why) => {
   const names = Array.from({ length }, (_, index) => `root${index}`);
   const own = file(
     'app/kustomization.yaml',
