@@ -50,10 +50,10 @@ export function convergedOf(situation: Situation): Observation | undefined {
   );
 }
 
-/** It begins the stored message, which so tells whether the rollback was announced. */
+/** If the stored message starts with this, the rollback has been announced. */
 const UNDONE = 'After a rollback, ';
 
-/** An event if members have just rolled a completed version back by themselves, as with pods that crash later, or run it again. */
+/** Announces that members have rolled a completed version back by themselves, and later that all run it again. */
 export function undoneEvents(situation: Situation, converged: Observation | undefined): Write[] {
   const rollout = currentRollout(situation);
   const before = conditionOf(situation.fleet.status?.conditions, 'Converged');

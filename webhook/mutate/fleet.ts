@@ -26,7 +26,7 @@ export function actorPatch({
   return [{ op: 'add', path: '/spec/actor', value: user }, ...bypass];
 }
 
-/** An action is deleted with its Fleet, whoever has created it. */
+/** An action is deleted with its Fleet, no matter who created it. */
 export function ownerPatch(
   { namespace, object, operation, fleet: name = '' }: MutableRequest,
   fleets: Pick<FleetCache, 'named'>,

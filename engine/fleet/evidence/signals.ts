@@ -33,7 +33,7 @@ export interface Gating {
   signals: readonly Signal[];
   /** A report that was first seen before counts as missing. */
   freshFromMs: number;
-  /** All answers to queries are from this time on, by the clock of the memory. */
+  /** When the oldest needed answer of Prometheus was asked for, by the clock of `upMs`. */
   answeredMs?: number;
 }
 
