@@ -30,6 +30,7 @@ const ACTIONS: Readonly<Record<Verb, Action>> = {
     textOf(resumedLines(await setSuspended(session, name, { suspend: false }))),
   'fleet pause': ofFleet('Pause'),
   'fleet resume': ofFleet('Resume'),
+  'fleet approve': ofFleet('Approve'),
   'fleet expedite': ofFleet('Expedite'),
   'fleet abort': ofFleet('Abort'),
   'fleet set-version': ofFleet('SetVersion'),
@@ -42,7 +43,7 @@ function ofFleet(verb: FleetRequest['verb']): Action {
       await actOnFleet(session, wish.name, {
         verb,
         reason: required(wish, 'reason'),
-        ...(verb === 'SetVersion' && { version: required(wish, 'version') }),
+        ...((verb === 'SetVersion' || verb === 'Approve') && { version: required(wish, 'version') }),
         ...(wish.expedite === true && { expedite: true }),
         ...(wish.skipCanary === true && { skipCanary: true }),
       }),

@@ -29,7 +29,7 @@ export function releaseOffers(release: Release, isMember: boolean): Offer[] {
   });
 }
 
-/** @param compared what its preview compares */
+/** @param compared what its preview compares, or what else must not have changed when it is confirmed */
 function offerOf(
   draft: Draft,
   { namespace = '', name, uid }: Release['metadata'],
@@ -112,7 +112,19 @@ export function fleetOffers(
       : state === 'Aborted'
         ? [...back, SET_VERSION, ...held]
         : [SET_VERSION, ...back, ...held];
-  return drafts.map((draft) => offerOf({ ...draft, asks: ['reason', ...(draft.asks ?? [])] }, metadata));
+  return [...approval(rollout), ...drafts].map((draft) => {
+    // A dialog that was opened for one wave must not approve the next.
+    const seen =
+      draft.wish.verb === 'fleet approve' ? [rollout?.metadata.uid, rollout?.status?.approved] : [];
+    return offerOf({ ...draft, asks: ['reason', ...(draft.asks ?? [])] }, metadata, seen);
+  });
+}
+
+function approval(rollout: FleetRollout | undefined): Draft[] {
+  if (rollout?.status?.state !== 'Running' || rollout.status.waiting?.for !== 'Approval') return [];
+  const { version } = rollout.spec;
+  const next = `The wave that waits is updated to ${version}. Later waves may need their own approval.`;
+  return [{ wish: { verb: 'fleet approve', version }, label: 'Approve', next }];
 }
 
 function whileActive(rollout: FleetRollout): Draft[] {

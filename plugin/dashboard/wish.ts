@@ -23,6 +23,7 @@ export const RELEASE_VERBS = [
 export const FLEET_VERBS = [
   'fleet pause',
   'fleet resume',
+  'fleet approve',
   'fleet expedite',
   'fleet abort',
   'fleet set-version',
@@ -36,7 +37,7 @@ export function argumentsOf(wish: Wish): string[] {
   return [
     ...verb.split(' '),
     name,
-    ...(version === undefined ? [] : [version]),
+    ...(version === undefined ? [] : verb === 'fleet approve' ? ['--version', version] : [version]),
     ...['-n', namespace],
     ...(force === true ? ['--force'] : []),
     ...(to === undefined ? [] : ['--to', String(to)]),

@@ -112,3 +112,10 @@ test('"Update all now" skips wave 0 only if the version is typed', async () => {
   await act(page, 'Update all now', { 'To skip the canary': '1.1.0', Reason: 'an outage' });
   expect((await fleet.rollout('1.1.0', 'Completed')).status?.mode).toBe('Expedited');
 });
+
+test('A wave that waits for an approval gets it from the page', async () => {
+  await fleet.edit({ canary: { approval: 'Required' }, version: '1.1.0' });
+  await act(await open(), 'Approve', { Reason: 'CHG-7' });
+  await fleet.rollout('1.1.0', 'Completed');
+  expect(await actions()).toContainEqual(expect.objectContaining({ verb: 'Approve', version: '1.1.0' }));
+});

@@ -15,3 +15,19 @@ test.for([
   const offer = fleetOffers(fleet, rollout, []).find(({ label }) => label === 'Update all now');
   expect(offer?.asks).toEqual(asks);
 });
+
+test('A rollout that waits for an approval offers it first, for its version and only for the wave that was shown', () => {
+  const first = (status: object) => {
+    const rollout = {
+      metadata: { uid: 'u' },
+      spec: { version: '2', completedBefore: true },
+      status,
+    } as FleetRollout;
+    return fleetOffers({ metadata: { name: 'kura' } } as Fleet, rollout, [])[0];
+  };
+  const waiting = { state: 'Running', wave: 1, waiting: { for: 'Approval' } };
+  expect(first(waiting)).toMatchObject({ wish: { verb: 'fleet approve', version: '2' }, asks: ['reason'] });
+  expect(first({ ...waiting, wave: 2, approved: [1] })?.basis).not.toBe(first(waiting)?.basis);
+  expect(first({ ...waiting, waiting: { for: 'Soak' } })?.label).toBe('Pause');
+  expect(first({ ...waiting, state: 'Paused' })?.label).toBe('Resume wave 1');
+});

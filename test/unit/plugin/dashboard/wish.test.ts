@@ -18,6 +18,7 @@ const WISHES: readonly Wish[] = [
   ...FLEET_VERBS.filter((verb) => verb !== 'fleet set-version').map((verb) => ({ ...at, verb, reason })),
   { ...at, verb: 'fleet set-version', version: '1.2', reason },
   { ...at, verb: 'fleet set-version', version: '1.2', expedite: true, reason },
+  { ...at, verb: 'fleet approve', version: '1.2', reason },
   { ...at, verb: 'fleet expedite', skipCanary: true, reason },
 ];
 
