@@ -3,14 +3,14 @@ import { RESOURCES } from '../../api/group.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
-import type { Observation, Obstacle, Write } from '../../engine/fleet/state/situation.ts';
+import type { Observation, Obstacle } from '../../engine/fleet/state/situation.ts';
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
-import { fleetCommits, fleetMessage, type FleetNews } from '../../engine/notifications/messages.ts';
+import { fleetMessage } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
-import { DeletedFleets } from './deletedFleets.ts';
+import { Announcer } from './announcer.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
@@ -80,8 +80,7 @@ export class Fleets {
   readonly #conditions: MemberExpressions;
   readonly #queries: Queries;
   readonly #rules: MemberRules;
-  readonly #notifier: Notifier<Fleet, FleetNews>;
-  readonly #deleted = new DeletedFleets();
+  readonly #announcer: Announcer;
   readonly #known = new Map<string, Known>();
 
   constructor(services: Services, options: FleetsOptions) {
@@ -103,7 +102,7 @@ export class Fleets {
       onAnswer: (fleet) => this.#wake(fleet),
       onError: (fleet, message) => this.#warn(fleet, 'QueryFailed', message),
     });
-    this.#notifier = new Notifier({
+    const notifier = new Notifier({
       messageOf: fleetMessage,
       clientOf: (fleet) => this.#clientOf(fleet),
       sender: options.sender,
@@ -112,6 +111,7 @@ export class Fleets {
         this.#warn(storeKey(fleet), 'NotificationFailed', message);
       },
     });
+    this.#announcer = new Announcer(notifier);
     services.metrics.fleets.show(() => this.#views());
     this.#catalogue = options.catalogue;
     this.#fleets = options.catalogue.fleets;
@@ -180,9 +180,7 @@ export class Fleets {
     },
     forget: async (key) => {
       this.#queries.forget(key);
-      const { view, last } = this.#known.get(key) ?? {};
-      const news = view && last && this.#deleted.add(key, { ...view, ...last });
-      if (last && news) this.#tell(last.fleet, news);
+      this.#announcer.deleted(key);
       this.#known.delete(key);
       await this.#sources.forget(key);
     },
@@ -297,7 +295,6 @@ export class Fleets {
     });
     this.#services.metrics.fleets.ticked(performance.now() - nowMs);
     known.view = { members, verdicts: decision.verdicts, tickedAt: this.#services.now() };
-    known.last = { fleet, rollout: this.#records.rolloutOf(fleet) };
     known.hasTicked = true;
     known.ticked.ring();
     return decision;
@@ -306,6 +303,7 @@ export class Fleets {
   async #write(fleet: Fleet, known: Known, decision: Decision): Promise<void> {
     const { home, events } = this.#services;
     const writes = decision.writes.filter((write) => !isWaiting(write, known));
+    const seen = { fleet, rollout: this.#records.rolloutOf(fleet), tickedAt: known.view.tickedAt };
     known.isBusy = writes.length > 0;
     if (writes.some((write) => write.do === 'writeStatus' && write.object.kind === 'Fleet'))
       known.summarizedMs = known.lastMs;
@@ -315,18 +313,8 @@ export class Fleets {
       source: known.source ?? { resource: RESOURCES.Release, get: () => undefined },
     });
     learn(known, decision, refusals);
-    this.#announce(fleet, writes);
-  }
-
-  #announce(fleet: Fleet, writes: readonly Write[]): void {
     this.#services.metrics.fleets.wrote(writes);
-    for (const write of writes)
-      if (write.do === 'event' && write.rollout) this.#tell(fleet, { ...write, rollout: write.rollout });
-  }
-
-  #tell(fleet: Fleet, news: FleetNews): void {
-    this.#notifier.send(fleet, [news]);
-    this.#notifier.sendCommits(fleet, fleetCommits(news));
+    this.#announcer.ticked(seen, writes);
   }
 
   #requiredBy({ metadata: { namespace = '' }, spec: { requires = [] } }: Fleet): Map<string, Promoting> {
@@ -345,7 +333,10 @@ export class Fleets {
       const view = this.#known.get(storeKey(fleet))?.view;
       return view === undefined ? [] : [{ ...view, fleet, rollout: this.#records.rolloutOf(fleet) }];
     });
-    return [...live, ...this.#deleted.views(this.#known)];
+    return [
+      ...live,
+      ...this.#announcer.viewsOfDeleted().filter(({ fleet }) => !this.#known.has(storeKey(fleet))),
+    ];
   }
 
   /** After a write, the watches wake the Fleet, usually at once. */

@@ -18,8 +18,6 @@ export interface Known {
   revisions?: Revisions | undefined;
   /** What the last tick has seen. */
   view: Pick<FleetView, 'members' | 'verdicts' | 'tickedAt'>;
-  /** The Fleet and its rollout at that tick. */
-  last?: Pick<FleetView, 'fleet' | 'rollout'>;
   uid: string;
   written: OwnWrites;
   freshness: Freshness;
