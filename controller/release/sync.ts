@@ -123,7 +123,8 @@ async function waitForOthers(
   { run, current, inputs, jobs }: Rolling,
   attempt: Attempt | undefined,
 ): Promise<Observed | undefined> {
-  const render = newRenderOf({ attempt, inputs, lastSuccessful: run.release.status?.lastSuccessful });
+  const { spec, status } = run.release;
+  const render = newRenderOf(spec, { attempt, inputs, lastSuccessful: status?.lastSuccessful });
   // Before their statuses are read.
   const unchecked = render.since === undefined ? undefined : uncheckedBefore(run);
   const unmet = await unmetDependencies(run, render);

@@ -1,8 +1,26 @@
 import type { Source } from '../../api/release.ts';
+import { canonicalJson } from '../objects/canonical.ts';
+import { omit } from '../objects/value.ts';
+import { parseGitUrl } from './gitUrl.ts';
 
 /** Whether a source is the same from each namespace. */
 export function hasAddress(source: Source): boolean {
   return Object.values(source).some((spec) => typeof spec === 'object' && 'url' in spec);
+}
+
+/**
+ * What a source with an address follows, whatever its login and protocol.
+ * @param revision the one that it has read, which names the default branch
+ */
+export function followedBy({ git, chart, oci, http }: Source, revision: string): string {
+  if (git !== undefined) {
+    const { url, tag, semver, commit, branch = /^(.*?)@sha\d+:/.exec(revision)?.[1] } = git;
+    const { host = '', pathname = url } = parseGitUrl(url) ?? {};
+    const ref = (tag ?? semver ?? commit) === undefined ? { branch } : { tag, semver, commit };
+    return JSON.stringify([host.toLowerCase() + pathname.replace(/(?:\.git)?\/*$/, ''), ref]);
+  }
+  const { url = '', ...rest } = { ...chart, ...http, ...oci };
+  return canonicalJson([url.replace(/\/+$/, ''), omit(rest, 'secretRef', 'insecure')]);
 }
 
 /** Whether the revisions of a source are given to it outside of the cluster, as commits and tags are. */

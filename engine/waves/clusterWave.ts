@@ -7,7 +7,14 @@ import type { Condition, Release } from '../../api/release.ts';
 import { wasHealthyBeforeOutage } from '../health/outage.ts';
 import { timeText, limitOf } from './gate.ts';
 import { labelledOwner, labelValue } from '../../api/ownership.ts';
-import { type Inputs, type InputStanding, inputStandingOf, lagsBehind, followsInputs } from './inputs.ts';
+import {
+  comparable,
+  type Inputs,
+  type InputStanding,
+  inputStandingOf,
+  lagsBehind,
+  followsInputs,
+} from './inputs.ts';
 
 /** Maximum number of Releases listed in a message. */
 const NAMED = 5;
@@ -64,17 +71,20 @@ export function placeOf({
 }
 
 /** What a new render adds to the place of its Release. Only one that has not begun waits for versions. */
-export function newRenderOf({
-  attempt,
-  inputs,
-  lastSuccessful,
-}: {
-  [Field in 'attempt' | 'inputs' | 'lastSuccessful']?: NonNullable<Release['status']>[Field] | undefined;
-}): Pick<ClusterWavePlace, 'inputs' | 'since'> {
+export function newRenderOf(
+  spec: Release['spec'],
+  {
+    attempt,
+    inputs,
+    lastSuccessful,
+  }: {
+    [Field in 'attempt' | 'inputs' | 'lastSuccessful']?: NonNullable<Release['status']>[Field] | undefined;
+  },
+): Pick<ClusterWavePlace, 'inputs' | 'since'> {
   if (attempt === undefined || inputs === undefined || attempt.waves !== undefined) return {};
   return attempt.renderRef === lastSuccessful?.renderRef
     ? {}
-    : { inputs, since: Date.parse(attempt.startedAt) };
+    : { inputs: comparable(spec, inputs), since: Date.parse(attempt.startedAt) };
 }
 
 function parentOf(metadata: Release['metadata']): { parent?: string } {

@@ -1,11 +1,12 @@
 import type { SyncStrategy } from '../../api/annotations.ts';
 import { formatDuration } from '../../api/duration.ts';
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
-import { standingOf } from './clusterWave.ts';
+import { placeOf, standingOf } from './clusterWave.ts';
 import { hasAddress } from '../source/place.ts';
 import { limitOf } from './gate.ts';
-import { type Inputs, lagsBehind, inputStandingOf } from './inputs.ts';
+import { comparable, type Inputs, lagsBehind, inputStandingOf } from './inputs.ts';
 
 /** An entry of `syncPolicy.dependsOn`, with its defaults. */
 export interface Dependency {
@@ -74,6 +75,20 @@ export function judgeDependencies(
   };
 }
 
+/** The order in which to write Releases: one that is written before those that it waits for would pass by their old status. */
+export function awaitedFirst<T extends { release: Release }>(all: readonly T[]): T[] {
+  const byKey = new Map(all.map((one) => [storeKey(one.release), one]));
+  const [seen, ordered] = [new Set<T>(), new Set<T>()];
+  const visit = (one: T | undefined): void => {
+    if (one === undefined || seen.has(one)) return;
+    seen.add(one);
+    for (const { key } of dependenciesOf(one.release)) visit(byKey.get(key));
+    ordered.add(one);
+  };
+  all.toSorted((a, b) => placeOf(a.release).wave - placeOf(b.release).wave).forEach(visit);
+  return [...ordered];
+}
+
 /** Whether the dependencies of a Release can be the reason why it does not pass. */
 export function mayWait({ status, metadata }: Release): boolean {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
@@ -85,7 +100,7 @@ export function mayWait({ status, metadata }: Release): boolean {
 
 type Open = Dependency & { why: string };
 
-function openOf(release: Release, known: Known, inputs: Inputs = release.status?.inputs ?? {}): Open[] {
+function openOf(release: Release, known: Known, inputs: Inputs): Open[] {
   return dependenciesOf(release).flatMap((dependency) => {
     const why = whyNot(dependency, known.get(dependency.key), commonInputs(release, dependency, inputs));
     return why === undefined ? [] : [{ ...dependency, why }];
@@ -133,7 +148,9 @@ function commonInputs(
 function nextOf(key: string, known: Known): Open[] {
   const other = known.get(key);
   return typeof other === 'object' && mayWait(other)
-    ? openOf(other, known).filter((one) => known.has(one.key))
+    ? openOf(other, known, comparable(other.spec, other.status?.inputs ?? {})).filter((one) =>
+        known.has(one.key),
+      )
     : [];
 }
 

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import type { Release, ReleaseSpec, Source } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
+import { followedBy, hasAddress } from '../source/place.ts';
 
 /** The version of each input of a render, by a name that is the same in all Releases of a namespace. */
 export type Inputs = Readonly<Record<string, string>>;
@@ -16,9 +17,25 @@ export function sourceInputs(
 ): Record<string, string> {
   const entry = (from: Source | undefined, read: Partial<Revised> | undefined): [string, string][] => {
     if (from === undefined || from.inline !== undefined || read?.revision === undefined) return [];
-    return [[`source/${hash('sha256', canonicalJson(from)).slice(0, 16)}`, read.revision]];
+    return [[nameOf(from), read.revision]];
   };
   return Object.fromEntries([...entry(source, own), ...entry(content?.helm?.valuesSource, values)]);
+}
+
+function nameOf(source: Source): string {
+  return `source/${hash('sha256', canonicalJson(source)).slice(0, 16)}`;
+}
+
+/** The inputs under the names by which Releases compare them: a source is the same however it is reached. */
+export function comparable({ source, content }: ReleaseSpec, inputs: Inputs): Inputs {
+  const sources = [source, content?.helm?.valuesSource].filter((one) => one !== undefined);
+  const named = new Map(sources.filter(hasAddress).map((one) => [nameOf(one), one]));
+  return Object.fromEntries(
+    Object.entries(inputs).map(([name, version]) => {
+      const from = named.get(name);
+      return [from === undefined ? name : `source/${followedBy(from, version)}`, version];
+    }),
+  );
 }
 
 /** What the conditions of a Release say about its inputs. */
@@ -40,7 +57,8 @@ export function inputStandingOf({ spec, status = {} }: Release): InputStanding |
     spec.pin === undefined
       ? inputs
       : sourceInputs(spec, { own: { revision: lastSuccessful?.revision ?? '' } });
-  return versions && { versions, isRunning: lastAttempted?.renderRef === lastSuccessful?.renderRef };
+  const isRunning = lastAttempted?.renderRef === lastSuccessful?.renderRef;
+  return versions && { versions: comparable(spec, versions), isRunning };
 }
 
 /** Whether a Release has one of these inputs, and does not run its version. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
-import { judgeDependencies } from '../../../../engine/waves/dependencies.ts';
-import { sourceInputs } from '../../../../engine/waves/inputs.ts';
+import { awaitedFirst, judgeDependencies } from '../../../../engine/waves/dependencies.ts';
+import { comparable, sourceInputs } from '../../../../engine/waves/inputs.ts';
 
 const release = (name: string, rest: object) =>
   ({ metadata: { name, namespace: 'shop', generation: 1 }, spec: { source: {} }, ...rest }) as Release;
@@ -54,7 +54,12 @@ test.each([
     spec: { source, syncPolicy: { dependsOn: [{ name: 'staging' }] } },
   });
   const known = new Map([['shop/staging', staging]]);
-  const unmet = judgeDependencies(production, known, { inputs: inputsAt('new'), since: 0 }, 0);
+  const unmet = judgeDependencies(
+    production,
+    known,
+    { inputs: comparable({ source }, inputsAt('new')), since: 0 },
+    0,
+  );
   expect(unmet?.message).toEqual(why && expect.stringContaining(why));
 });
 
@@ -78,3 +83,60 @@ test.each([
     expect(unmet?.message).toBe(why && `a new render waits for ${why}`);
   },
 );
+
+const shop = { url: 'https://git.example/team/shop.git', branch: 'main' };
+const chart = { url: 'oci://charts.example/team', name: 'shop', semver: '1.x' };
+const login = { secretRef: { name: 'own' } };
+
+test.each([
+  [{ git: shop }, { git: { ...shop, ...login } }, true],
+  [{ git: shop }, { git: { ...shop, url: 'git@git.example:team/shop' } }, true],
+  [{ git: shop }, { git: { url: 'https://GIT.example/team/shop/' } }, true],
+  [{ chart }, { chart: { ...chart, url: `${chart.url}/`, ...login } }, true],
+  [{ git: shop }, { git: { ...shop, branch: 'next' } }, false],
+  [{ git: shop }, { git: { url: shop.url, tag: 'main' } }, false],
+  [{ git: shop }, { git: { ...shop, url: 'https://git.example:8443/team/shop.git' } }, false],
+  [{ chart }, { chart: { ...chart, semver: '2.x' } }, false],
+])('A new revision of %j waits for a dependency that reads %j: %s', (own, other, waits) => {
+  const at = (from: object, commit: string) =>
+    sourceInputs({ source: from }, { own: { revision: `main@sha1:${commit}` } });
+  const conditions = ['Applied', 'Healthy'].map((type) => ({ type, status: 'True', observedGeneration: 1 }));
+  const staging = release('staging', {
+    spec: { source: other },
+    status: { conditions, inputs: at(other, 'a') },
+  });
+  const production = release('production', {
+    spec: { source: own, syncPolicy: { dependsOn: [{ name: 'staging' }] } },
+  });
+  const judge = (commit: string) =>
+    judgeDependencies(
+      production,
+      new Map([['shop/staging', staging]]),
+      { inputs: comparable(production.spec, at(own, commit)), since: 0 },
+      0,
+    )?.is;
+  expect([judge('a'), judge('b')]).toEqual([undefined, waits ? 'waiting' : undefined]);
+});
+
+test('Releases are written after those that they wait for, and a cycle loses none', () => {
+  const needs = (...names: string[]) => ({ dependsOn: names.map((name) => ({ name })) });
+  const policies = {
+    late: { waveStrategy: { wave: 1 } },
+    app: needs('db', 'outside'),
+    db: needs('dns'),
+    dns: {},
+    a: needs('b'),
+    b: needs('a'),
+  };
+  const all = Object.entries(policies).map(([name, syncPolicy]) => ({
+    release: release(name, { spec: { source: {}, syncPolicy } }),
+  }));
+  expect(awaitedFirst(all).map((one) => one.release.metadata.name)).toEqual([
+    'dns',
+    'db',
+    'app',
+    'b',
+    'a',
+    'late',
+  ]);
+});
