@@ -85,3 +85,21 @@ export function goodVersionBefore(versions: readonly Version[], index: number): 
     .slice(index + 1)
     .find(({ number, renderRef }) => number !== undefined && !others.has(renderRef));
 }
+
+/**
+ * The version that a rollback chooses. If the last one that was tried does not run, that is the one that does: a pipeline that rolls back
+ * after each failure must not leave a good version.
+ */
+export function versionForRollback(release: Release): Version | undefined {
+  const { pin, lastAttempted, rollout } = release.status ?? {};
+  const versions = versionsOf(release);
+  if (pin !== undefined) {
+    const at = versions.findLastIndex(
+      ({ renderRef, number }) => renderRef === pin.renderRef && (pin.history ?? number) === number,
+    );
+    return goodVersionBefore(versions, Math.max(at, 0));
+  }
+  const isRejected =
+    lastAttempted?.failure !== undefined && lastAttempted.renderRef !== versions[0]?.renderRef;
+  return goodVersionBefore(versions, isRejected || rollout?.state === 'RolledBack' ? -1 : 0);
+}

@@ -268,6 +268,11 @@ const GOING_BACK: Readonly<Record<'Pin' | 'Rollback', Partial<Record<string, Rem
       'Nothing was changed: the API server rejects objects of the pinned version. To apply all that it accepts:',
       `kubectl convoy release sync ${name} -n ${namespace} --force`,
     ],
+    OwnershipConflict: ({ namespace, name }) => [
+      'The pinned version is not applied, since it has objects that belong to another Release now.',
+      'Roll that one back to a version without them, which hands them over. Or pin a version of this one without them:',
+      `kubectl convoy release history ${name} -n ${namespace}`,
+    ],
     ApplyFailed: ({ namespace, name }) => [
       'The objects listed above cannot go back to the pinned version. Change or delete them on the cluster, or pin another version:',
       `kubectl convoy release history ${name} -n ${namespace}`,

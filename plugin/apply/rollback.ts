@@ -6,7 +6,7 @@ import { diffRelease } from '../../client/diff/diffRelease.ts';
 import { releaseInput } from '../../client/diff/input.ts';
 import { isInDoubt } from '../../client/diff/report.ts';
 import type { Session } from '../../client/session/session.ts';
-import { goodVersionBefore, versionsOf } from '../../engine/rollout/versions.ts';
+import { versionForRollback, versionsOf } from '../../engine/rollout/versions.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { parseReference, type Reference } from '../../client/history/stored.ts';
 import { textOf } from '../cli/io.ts';
@@ -42,7 +42,14 @@ export const rollback = async (call: Invocation): Promise<number> => {
       refuseSuspended(live);
       const named = await findHeld(session, live, asked ?? versionBefore(live));
       const to = String(named.number ?? named.renderRef);
-      io.stdout.write(`Release ${name} in ${session.namespace} goes back to version ${to}.\n\n`);
+      const stays =
+        asked === undefined &&
+        named.renderRef === versionsOf(live)[0]?.renderRef &&
+        live.spec.pin === undefined;
+      const what = stays
+        ? `stays at version ${to}, since the one after it has failed. To go further back, repeat the command`
+        : `goes back to version ${to}`;
+      io.stdout.write(`Release ${name} in ${session.namespace} ${what}.\n\n`);
       await showChanges(call, session, parseReference(to, '--to'));
       io.stdout.write('\n');
       const pin = pinOf(named, flags.reason ?? live.spec.pin?.reason ?? 'kubectl convoy rollback');
@@ -84,12 +91,7 @@ function versionBefore(release: Release): Reference {
   const { pin } = release.spec;
   if ((isRollbackPin(release) || isRollbackPin(release, HELD)) && readinessOf(release).status !== 'True')
     return parseReference(String(pin?.history ?? pin?.renderRef), 'spec.pin');
-  const versions = versionsOf(release);
-  const pinned = release.status?.pin;
-  const at = versions.findLastIndex(
-    ({ renderRef, number }) => renderRef === pinned?.renderRef && (pinned.history ?? number) === number,
-  );
-  const number = goodVersionBefore(versions, Math.max(at, 0))?.number;
+  const number = versionForRollback(release)?.number;
   if (number !== undefined) return { number };
   const { name, namespace = '' } = release.metadata;
   throw new CliProblem(`Release ${name} in ${namespace} has no healthy version before the present one`, {

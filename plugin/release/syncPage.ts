@@ -1,5 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
+import { printable } from '../../client/text/text.ts';
+import { fieldsText } from '../../engine/status/allowances.ts';
 import { count } from '../../api/text.ts';
 import { headline, type Page, paragraph } from '../page/page.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
@@ -67,7 +69,14 @@ export function rolloutTold(release: Release): [string, string][] {
 export function doneText({ release, inventory, since }: SyncView, now: Date): string {
   const waves = wavesOf(release, inventory, now);
   const objects = waves.reduce((sum, wave) => sum + wave.objects, 0);
-  return `${count(objects, 'object')} in ${count(waves.length, 'wave')}, after ${span(now.getTime() - since)}`;
+  const edits = (release.status?.allowedDrift ?? []).map(
+    (one) =>
+      `Emergency edits of ${printable(fieldsText(one))} are kept until ${one.until}, whatever this version says.`,
+  );
+  const end =
+    edits.length === 0 ? [] : ['To end one now, repeat `kubectl convoy release allow-drift` with --for 0.'];
+  const done = `${count(objects, 'object')} in ${count(waves.length, 'wave')}, after ${span(now.getTime() - since)}`;
+  return [done, ...edits, ...end].join('\n');
 }
 
 /** The Ready condition on one line. */

@@ -186,3 +186,16 @@ test('The commands that why gives for a failed Job run it again', async () => {
   await ends(0, convoy(sync.split(' ').slice(1)));
   await expect.poll(async () => ((await uid()) ?? failed) !== failed).toBe(true);
 });
+
+test('A rollback after a failed hook stays at the version that runs, and names the edits that it keeps', async () => {
+  const web = (value: string) => configMapYaml('web', { value });
+  await ends(0, apply(web('one')));
+  await ends(0, apply(web('two')));
+  await ends(1, apply(`${web('three')}\n---\n${hookYaml('migrate', 'preSync', { fail: 'exit' })}`));
+  expect(await ends(0, run('rollback', 'app'))).toContain('stays at version 2');
+  expect(await releases.dataOf('web')).toEqual({ value: 'two' });
+  await ends(0, run('release', 'allow-drift', 'app', 'configmap/web', '--for=1h', '--reason=x'));
+  expect(await ends(0, run('rollback', 'app'))).toMatch(
+    /back to version 1[^]*Emergency edits of all fields of ConfigMap web/,
+  );
+});

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { goodVersionBefore, versionsOf } from '../../../../engine/rollout/versions.ts';
+import { goodVersionBefore, versionForRollback, versionsOf } from '../../../../engine/rollout/versions.ts';
 
 const [good, bad] = ['good', 'bad'].map((name) => ({ renderRef: name, revision: name }));
 const minute = (number: number) => `2026-01-01T00:0${number}:00Z`;
@@ -34,4 +34,27 @@ test('A version that was rolled back and is tried again is the newest, and the w
 
 test('Until then, the restored version is the newest', () => {
   expect(listOf({ ...good, at: minute(3) })[0]).toMatchObject({ number: 1, outcome: 'Restored' });
+});
+
+const two = {
+  history: [
+    { renderRef: 'two', number: 2, appliedAt: minute(2) },
+    { ...good, number: 1, appliedAt: minute(1) },
+  ],
+};
+const failure = { stage: 'PreSync', message: 'the hook has failed' };
+
+test.each([
+  ['that runs', { ...two, lastAttempted: { renderRef: 'two' } }, 1],
+  ['that runs while its source fails', { ...two, lastAttempted: { renderRef: 'two', failure } }, 1],
+  ['that only waits', { ...two, lastAttempted: { renderRef: 'three' } }, 1],
+  ['that has failed before its first object', { ...two, lastAttempted: { renderRef: 'three', failure } }, 2],
+  [
+    'that has failed, and a rollback',
+    { ...two, lastAttempted: { renderRef: 'two' }, pin: { renderRef: 'two', history: 2 } },
+    1,
+  ],
+  ['that was taken back', { ...rolledBack, lastAttempted: bad, rollout: { state: 'RolledBack' } }, 1],
+])('After a version %s, a rollback chooses the last good one before it', (_, status, number) => {
+  expect(versionForRollback({ status } as never)?.number).toBe(number);
 });
