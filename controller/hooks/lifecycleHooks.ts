@@ -103,7 +103,17 @@ export class LifecycleHooks {
   async observe(): Promise<void> {
     // The hooks of a rollback are created from the render that it applies.
     const isPinned = this.#run.release.spec.pin !== undefined;
+    await this.#forgetDeletion();
     await this.#runner.observe(({ phase, uid }) => isPinned || uid !== undefined || !isRollbackPhase(phase));
+  }
+
+  /** A `delete --local` that was interrupted is over once the Release is applied again. The next one runs all its hooks. */
+  async #forgetDeletion(): Promise<void> {
+    const { services, release } = this.#run;
+    const { hooks } = this.record;
+    if (!hooks.some(({ phase }) => isDeletePhase(phase))) return;
+    await endHooks(services, release, hooks, 'the Release is applied again');
+    this.#runner.record = { sync: undefined, hooks: [] };
   }
 
   /** Starts the record of a new sync, or continues that of the last one. @throws Halt `WaitingForHook`, `RenderFailed` */

@@ -4,6 +4,7 @@ import { NAME_PATTERN } from '../../api/limits.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
+import { awaitedFirst } from '../../engine/waves/dependencies.ts';
 import { findLive } from '../../kube/find.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, isForbidden, unless } from '../../kube/transport/errors.ts';
@@ -15,6 +16,7 @@ import { Driver, inOrder, type Run } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
 import { followRollouts, reportRollouts, Unanswered } from './follow.ts';
 import { refuseManaged, refuseNesting, refuseOfHelm } from './manager.ts';
+import { earlyTimeout, refuseUnwellDependency } from '../local/limits.ts';
 import { withStability } from './settings.ts';
 import type { Written } from './verdict.ts';
 import { isRollbackPin, type Wanted, wantedOf } from './wanted.ts';
@@ -31,7 +33,7 @@ export const apply = async (call: Invocation): Promise<number> => {
   let ended: SyncView[] = [];
   const code = await Driver.use(call, async (driver) => {
     void driver.readAhead();
-    const wanted = await wantedAll(call, driver, await readNamed(call));
+    const wanted = awaitedFirst(await wantedAll(call, driver, await readNamed(call)));
     if (flags.dryRun) return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
     const releases = wanted.map(({ release }) => release);
     const [, checked, missing] = await inOrder([
@@ -50,6 +52,12 @@ export const apply = async (call: Invocation): Promise<number> => {
       if (live !== undefined) await refuseNesting(driver.session, live, written);
       await refuseOfHelm(driver, release, written);
     }
+    if (flags.local)
+      for (const [index, { release }] of wanted.entries()) {
+        await refuseUnwellDependency(driver, release, { company: releases, ...checked[index] });
+        for (const warning of earlyTimeout(release, flags.timeoutMs))
+          call.io.stderr.write(`Warning: ${warning}\n`);
+      }
     const work = {
       releases,
       written: checked.flatMap(({ written }) => written),
@@ -96,11 +104,13 @@ async function wantedAll(call: Invocation, driver: Driver, named: Named): Promis
       flags.branch ??
       flags.path ??
       flags.type ??
-      flags.secretRef) !== undefined
+      (flags.remotes.length > 0 ? undefined : flags.secretRef)) !== undefined
   )
     throw usageProblem(
       '-f cannot be used with the flags for --chart and --git',
-      'for a file with values, use --values',
+      flags.secretRef === undefined
+        ? 'for a file with values, use --values'
+        : 'for the login of a dependency or a base, name its server with --remote',
     );
   if (hasFiles && named.releases.length > 1)
     throw usageProblem('the files have several Releases, and other objects', 'add the NAME of one Release');
@@ -146,11 +156,11 @@ async function typeOf({ session }: Driver, release: Release): ReturnType<typeof 
 }
 
 function refuseEnding(live: Release | undefined): void {
-  if (
-    live === undefined ||
-    (live.metadata.deletionTimestamp === undefined && live.status?.finalizing !== true)
-  )
-    return;
+  if (live === undefined) return;
+  const { finalizing = false, hooks = [] } = live.status ?? {};
+  // Only this shows that an interrupted `delete --local` has removed all objects.
+  const isEmptied = hooks.some(({ phase, startedAt }) => phase === 'postDelete' && startedAt !== undefined);
+  if (live.metadata.deletionTimestamp === undefined && !finalizing && !isEmptied) return;
   const { name, namespace = '' } = live.metadata;
   throw new CliProblem(`Release ${name} in ${namespace} is being deleted`, {
     hints: [

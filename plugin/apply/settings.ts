@@ -16,6 +16,8 @@ type Settings = Pick<
   | 'prune'
   | 'sopsSecret'
   | 'remotes'
+  | 'secretRef'
+  | 'filenames'
   | 'compatibility'
   | 'deleteHooks'
 >;
@@ -99,10 +101,17 @@ export function withSettings(given: ReleaseSpec, flags: Settings, isNew: boolean
   if (flags.compatibility.length > 0)
     spec.content = { ...spec.content, compatibility: [...new Set(flags.compatibility)] };
   if (flags.deleteHooks !== undefined) spec.content = { ...spec.content, deleteHooks: flags.deleteHooks };
+  // Files need no login themselves.
+  const login = flags.filenames.length > 0 &&
+    flags.secretRef !== undefined && { secretRef: { name: flags.secretRef } };
   if (remotes.length > 0)
     spec.content = {
       ...spec.content,
-      remotes: remotes.map((url) => spec.content?.remotes?.find((one) => one.url === url) ?? { url }),
+      remotes: remotes.map((url) => ({
+        ...spec.content?.remotes?.find((one) => one.url === url),
+        url,
+        ...login,
+      })),
     };
   return spec;
 }

@@ -124,7 +124,10 @@ export const FLAGS = {
     ...text('TYPE', `What the folder in Git is: ${CONTENT_TYPES.join(', ')} (default: what is found there)`),
     choices: CONTENT_TYPES,
   },
-  'secret-ref': text('SECRET', 'Secret with the credentials for --chart or --git'),
+  'secret-ref': text(
+    'SECRET',
+    'Secret with the credentials for --chart or --git; with -f, for each --remote',
+  ),
   'sops-secret': text('SECRET', 'Secret with age keys, to decrypt files of SOPS'),
   remote: list('URL', 'Allow remote bases, submodules and chart dependencies below this address; repeatable'),
   health: toggle('Wait until the objects are healthy (default true)'),

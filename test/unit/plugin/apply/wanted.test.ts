@@ -265,3 +265,11 @@ test.for(['filename', 'values'])('An empty pipe for --%s is refused, and a comme
   await expect(read('\n')).rejects.toThrow('stdin is empty');
   await expect(read('#\n')).resolves.toHaveProperty('releases', []);
 });
+
+test('With files, --secret-ref is the login for the remotes', async () => {
+  const remote = ['--remote', 'https://charts.example', '--secret-ref', 'login'];
+  const { spec } = (
+    await wanted(['-f', await folderWith({ 'kustomization.yaml': 'resources: []' }), ...remote])
+  ).release;
+  expect(spec.content?.remotes).toEqual([{ url: 'https://charts.example', secretRef: { name: 'login' } }]);
+});

@@ -1,0 +1,68 @@
+// What follows from the fact that nothing runs between two commands with --local.
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { API_VERSION } from '../../../api/group.ts';
+import { useOwnCluster, useNamespace } from '../../controlplane/fixture.ts';
+import { configMapYaml } from '../../support/releases.ts';
+import { sourceOf } from '../../support/wavedObjects.ts';
+import { hookYaml } from '../controller/hookObjects.ts';
+import { useConvoy } from '../plugin/plugin.ts';
+import { chartWith, ends, folderWith, objectsIn, version } from './fixture.ts';
+
+const cluster = useOwnCluster();
+const namespace = useNamespace(cluster);
+const convoy = useConvoy(cluster);
+const local = (...args: string[]) => [...args, '--local', '-n', namespace()];
+const uidOf = async (name: string) => (await objectsIn(cluster, namespace()))[name]?.metadata.uid;
+
+/** Installs a chart, and interrupts its deletion during one of its hooks. @returns the command that has installed it */
+async function interruptedIn(slow: 'pre' | 'post'): Promise<string[]> {
+  const hooks = ['pre', 'post'].map((name) =>
+    hookYaml(name, 'preSync', name === slow ? { delay: '4s' } : {}).replace(
+      '"convoy.kumodo.io/hook":"preSync"',
+      `"helm.sh/hook": "${name}-delete"`,
+    ),
+  );
+  const chart = await chartWith([configMapYaml('web'), ...hooks].join('\n---\n'));
+  const apply = local('apply', 'app', '-f', chart, '--delete-hooks');
+  await ends(0, convoy(apply));
+  const deleting = convoy.start(local('delete', 'app'));
+  await deleting.says(`hook ${slow} runs`);
+  deleting.interrupt();
+  await deleting.ended;
+  return apply;
+}
+
+test('A Release that is applied after an interrupted deletion runs all its delete hooks at the next one', async () => {
+  const apply = await interruptedIn('pre');
+  const first = await uidOf('Job/pre');
+  await ends(0, convoy(apply));
+  await ends(0, convoy(local('delete', 'app')));
+  expect([first, undefined]).not.toContain(await uidOf('Job/pre'));
+  expect(await uidOf('Job/post')).toBeDefined();
+});
+
+test('Once its objects are gone, the deletion has to be finished first', async () => {
+  const apply = await interruptedIn('post');
+  expect(await ends(1, convoy(apply))).toMatch(/is being deleted[^]*delete app .*--local/);
+  await ends(0, convoy(local('delete', 'app')));
+  await ends(0, convoy(apply));
+});
+
+test('A dependency counts with its health of now, and the advice repairs it', async () => {
+  await ends(0, convoy(local('apply', 'db', '-f', await version(1))));
+  await cluster.kubectl('delete', 'deployment/store', '-n', namespace());
+  const spec = { source: { inline: configMapYaml('web') }, syncPolicy: { dependsOn: [{ name: 'db' }] } };
+  const app = sourceOf({ apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'app' }, spec });
+  const apply = local('apply', '-f', join(await folderWith({ 'a.yaml': app }), 'a.yaml'));
+  expect(await ends(1, convoy(apply))).toMatch(/db, which is not healthy now[^]*apply db -n \S+ --local/);
+  expect(await uidOf('Release/app')).toBeUndefined();
+  await ends(0, convoy(local('apply', 'db')));
+  await ends(0, convoy(apply));
+});
+
+test('A timeout that comes before the deadline is warned of', async () => {
+  const apply = local('apply', 'app', '-f', await version(1));
+  expect(await ends(0, convoy([...apply, '--timeout=5m']))).toContain('is not rolled back: set --deadline');
+  expect(await ends(0, convoy([...apply, '--timeout=6m']))).not.toContain('Warning');
+});
