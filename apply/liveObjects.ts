@@ -2,8 +2,8 @@ import type { InventoryEntry } from '../api/inventory.ts';
 import { type KubeObject, type ObjectKey, metadataWith } from '../api/object.ts';
 import { isDefinition } from '../engine/objects/types.ts';
 import { findLive } from '../kube/find.ts';
-import { type ApiResource, NameError } from '../kube/resource.ts';
-import { isForbidden, isUnserved, unless } from '../kube/transport/errors.ts';
+import { type ApiResource, NameError, NAMESPACES } from '../kube/resource.ts';
+import { isForbidden, isNotFound, isUnserved, unless } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { entryKey } from './inventory.ts';
 
@@ -54,9 +54,9 @@ export class LiveObjects {
     const found = findLive(this.#cluster.client, resource, { namespace, name }, { signal: this.#signal });
     // The type had another scope when it was rendered, or a user has edited the entry. Then only the UID shows that the object is meant.
     const isMisplaced = !resource.namespaced && namespace !== '';
-    const live = await found.catch(
-      unless((error) => error instanceof NameError || (isMisplaced && isForbidden(error))),
-    );
+    const live = await found
+      .catch(unless((error) => error instanceof NameError || (isMisplaced && isForbidden(error))))
+      .catch(unlessNamespaceGone(this.#cluster, namespace));
     return live === undefined || (isMisplaced && live.metadata.uid !== entry.uid)
       ? undefined
       : { resource, live };
@@ -68,6 +68,19 @@ export class LiveObjects {
     this.#refreshed.add(group);
     this.#cluster.discovery.invalidate(group);
   }
+}
+
+/** The rights of a RoleBinding go with its Namespace, so the answer for an object that went too is 403, not 404. */
+export function unlessNamespaceGone(
+  { watcher }: TargetCluster,
+  name: string,
+): (error: unknown) => Promise<undefined> {
+  return async (error) => {
+    if (name === '' || !isForbidden(error)) throw error;
+    // If Convoy cannot read the Namespace either, the missing right is what to report.
+    if (!(await watcher.get(NAMESPACES, { name }).then(() => false, isNotFound))) throw error;
+    return undefined;
+  };
 }
 
 const OUTLINE = ['namespace', 'uid', 'resourceVersion', 'deletionTimestamp', 'finalizers'] as const;

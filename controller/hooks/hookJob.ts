@@ -14,6 +14,7 @@ import type { Services } from '../run/services.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
 import { NotServed } from '../../apply/errors.ts';
 import { hookKey, isSpent, isWork } from '../../engine/hooks/chartHook.ts';
+import { unlessNamespaceGone } from '../../apply/liveObjects.ts';
 import { runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 import { createChartObject, deleteChartObject, type HookObject } from './chartObject.ts';
 
@@ -46,9 +47,9 @@ async function isGone(services: Services, release: Release, hook: HookStatus, wh
   const { client } = services.target;
   // A hook that was refused has no Job, and may be in a place that the Release cannot even read.
   const wasRefused = hook.uid === undefined && hook.state !== 'Running';
-  const job = await findLive(client, resource, key).catch(
-    unless((error) => wasRefused && isForbidden(error)),
-  );
+  const job = await findLive(client, resource, key)
+    .catch(unless((error) => wasRefused && isForbidden(error)))
+    .catch(unlessNamespaceGone(services.target, key.namespace));
   const { uid = '', deletionTimestamp } = job?.metadata ?? {};
   if (job === undefined || uid !== (hook.uid ?? uid)) return true;
   // It has the name of a hook that was not created yet.

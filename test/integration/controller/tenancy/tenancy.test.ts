@@ -343,3 +343,25 @@ test(
     expect(await controller.process.metrics()).toMatch(/^convoy_left_behind_objects_total [1-9]/m);
   },
 );
+
+test(
+  'A Release is deleted although its rights have gone with the Namespace of its objects',
+  LONG_ONLY,
+  async () => {
+    const target = await createNamespace(cluster.api, 'target');
+    await cluster.kubectl(
+      'create',
+      'rolebinding',
+      'tenant',
+      '-n',
+      target,
+      '--clusterrole=cluster-admin',
+      `--user=${userOf()}`,
+    );
+    await releases.create({ ...inlined(configMapYaml('web')), targetNamespace: target });
+    await releases.ready('Applied');
+    await cluster.kubectl('delete', 'namespace', target);
+    await releases.deleteAndWait();
+    expect(await releases.find(`releases/${NAME}`, `/apis/${API_VERSION}`)).toBeUndefined();
+  },
+);
