@@ -180,7 +180,7 @@ interface PolicyOptions extends YieldOptions {
   knownUid: string | undefined;
   /** An earlier render is applied again, by a rollback or a pin. */
   isGoingBack?: boolean;
-  /** The object was being deleted when it was last seen. If it still is, it is not written to. */
+  /** The object was being deleted when it was last seen, and no new version changes it. If it still is, it is not written to. */
   wasEnding?: boolean;
   /** Until now, its update-policy was `Once`. */
   wasOnce?: boolean;

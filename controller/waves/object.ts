@@ -134,13 +134,14 @@ export class ObjectApplier {
     tracked?.beginApply();
     try {
       const knownUid = inventory.get(key)?.uid;
+      const isChange = knownUid !== undefined && this.#run.stored.release.status?.attempt !== undefined;
       const options = {
         fresh: planned.stage === 'Instances',
         knownUid,
         wasApplied: isApplied,
-        isChange: knownUid !== undefined && this.#run.stored.release.status?.attempt !== undefined,
+        isChange,
         isGoingBack: this.#current.purpose !== 'Sync',
-        wasEnding: tracked?.isEnding === true,
+        wasEnding: tracked?.isEnding === true && (!isChange || tracked.wasSent(sent.digest)),
         wasOnce: tracked?.wasOnce === true,
         wasUndone: tracked?.isUndone === true,
         isCorrection: tracked !== undefined && (tracked.drift !== undefined || tracked.wasSent(sent.digest)),

@@ -50,7 +50,7 @@ test('Child Releases are deleted from the highest cluster wave down', async () =
   await expect.poll(() => kubectl('get', 'releases', '-o', 'name')).toBe('');
 });
 
-test('An object of the Release that is being deleted is not written to, and comes back with the new version', async () => {
+test('An object of the Release that is being deleted gets a new version but no correction, and comes back', async () => {
   await releases.create({ source: { inline: sourceOf(map('a', '1')) }, healthAssessment: {} });
   await releases.ready('Applied');
   await releases.patchConfigMap('a', { metadata: { finalizers: ['example.com/held'] } });
@@ -58,7 +58,11 @@ test('An object of the Release that is being deleted is not written to, and come
   await releases.ready('Progressing');
   await releases.inline(sourceOf(map('a', '2')));
   await releases.until(({ status }) => status?.history?.length === 2);
-  expect(await releases.dataOf('a')).toEqual({ value: '1' });
+  expect(await releases.dataOf('a')).toEqual({ value: '2' });
+  await releases.patchConfigMap('a', { data: { value: 'cleaned up' } });
+  await plugin('release', 'sync', (await releases.get()).metadata.name);
+  await releases.until(({ status }) => status?.sync?.recent?.[0]?.result !== undefined);
+  expect(await releases.dataOf('a')).toEqual({ value: 'cleaned up' });
   await releases.patchConfigMap('a', { metadata: { finalizers: null } });
   await releases.ready('Applied');
   expect(await releases.dataOf('a')).toEqual({ value: '2' });
