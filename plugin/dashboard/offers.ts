@@ -18,7 +18,7 @@ export function releaseOffers(release: Release, isMember: boolean): Offer[] {
   const { metadata, spec, status = {} } = release;
   const drafts: Draft[] =
     spec.suspend === true
-      ? [{ wish: { verb: 'release resume' }, label: 'Resume', next: afterResume(release) }]
+      ? [resume(release)]
       : draftsFor(release).filter(({ wish }) => !isMember || wish.verb !== 'release pin');
   const { source, lastAttempted } = status;
   const applied = lastAttempted?.renderRef;
@@ -39,11 +39,22 @@ function offerOf(
   return { ...draft, wish, basis: JSON.stringify([wish, uid, ...compared]) };
 }
 
+/** What a sync applies: the pinned version, or else the source. */
+function wantedBy({ spec: { pin } }: Release): NonNullable<Draft['preview']> {
+  return pin === undefined ? {} : { to: String(pin.history ?? pin.renderRef) };
+}
+
+function resume(release: Release): Draft {
+  const { pin, syncPolicy } = release.spec;
+  const applies = pin !== undefined || syncPolicy?.mode !== 'Manual';
+  const draft: Draft = { wish: { verb: 'release resume' }, label: 'Resume', next: afterResume(release) };
+  return applies ? { ...draft, preview: wantedBy(release) } : draft;
+}
+
 const START_AGAIN: Draft = {
   wish: { verb: 'release sync', force: true },
   label: 'Start again',
   next: 'The rollout of this version starts from the beginning.',
-  preview: {},
 };
 
 const SUSPEND: Draft = {
@@ -56,12 +67,13 @@ const SUSPEND: Draft = {
 /** What applies a version that has just failed never comes first. */
 function draftsFor(release: Release): Draft[] {
   const { state } = standingNow(release);
-  const again = state === 'Failed' || state === 'RolledBack' ? [START_AGAIN] : [];
+  const again =
+    state === 'Failed' || state === 'RolledBack' ? [{ ...START_AGAIN, preview: wantedBy(release) }] : [];
   const sync: Draft = {
     wish: { verb: 'release sync' },
     label: 'Sync',
     next: afterSync(release),
-    preview: {},
+    preview: wantedBy(release),
   };
   const unpin: Draft = {
     wish: { verb: 'release unpin' },

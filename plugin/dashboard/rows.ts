@@ -5,6 +5,7 @@ import { count } from '../../api/text.ts';
 import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { fleetStandingOf } from '../../engine/summary/fleetStanding.ts';
 import { type Standing, STATES, type StateName } from '../../engine/summary/standing.ts';
+import { driftIn } from '../../engine/status/conditions.ts';
 import { placeOf } from '../../engine/waves/clusterWave.ts';
 import { failingText } from '../fleet/whyPage.ts';
 import { type WhyReport, whyReport } from '../../client/why/whyReport.ts';
@@ -100,7 +101,10 @@ function causeOf(
   };
   const said = (why as Partial<Record<StateName, string>>)[state];
   if (said !== undefined) return { cause: printable(said) };
-  if (!IN_TROUBLE.has(state)) return {};
+  if (!IN_TROUBLE.has(state)) {
+    const drift = driftIn(release.status?.conditions);
+    return drift === undefined ? {} : { cause: printable(drift) };
+  }
   if (first !== undefined && ABOUT_HEALTH.has(reason)) {
     const { key, health } = first;
     const what =

@@ -15,7 +15,7 @@ import { isSameHook } from '../../../engine/hooks/hook.ts';
 import { invalidText } from '../../../engine/plan/annotations.ts';
 import type { Plan } from '../../../engine/plan/plan.ts';
 import type { ReleaseRender } from '../../../engine/render/releaseRender.ts';
-import { conditionOf } from '../../../engine/status/conditions.ts';
+import { conditionOf, DRIFTED, driftIn } from '../../../engine/status/conditions.ts';
 import type { TrackedObject } from '../../observer/trackedObject.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun } from '../../run/run.ts';
@@ -25,9 +25,6 @@ import { announceWaves } from './waveEvents.ts';
 import { hookKey, isWork } from '../../../engine/hooks/chartHook.ts';
 import { idleDeleteHooks } from '../../../engine/hooks/idleHooks.ts';
 import { hasOwnRevisions } from '../../../engine/source/place.ts';
-
-/** Starts the line of a status message that names objects which differ from the applied render. */
-export const DRIFTED = 'Drifted: ';
 
 /**
  * Records one event and one log line for each change of the status that a user would want to know about.
@@ -135,11 +132,6 @@ function announceDrift(services: Services, release: Release, { conditions }: Rel
   const message = driftIn(conditions);
   if (message === undefined || message === driftIn(release.status?.conditions)) return;
   report(services, release, { type: 'Warning', reason: 'Drifted', action: 'Compare', message });
-}
-
-function driftIn(conditions: readonly Condition[] | undefined): string | undefined {
-  const { message = '' } = conditionOf(conditions, 'Applied') ?? {};
-  return message.split('\n').find((line) => line.startsWith(DRIFTED));
 }
 
 /** True if the Release needs no action by a user. */

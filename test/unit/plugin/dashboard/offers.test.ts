@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../../api/fleet/rollout.ts';
-import { fleetOffers } from '../../../../plugin/dashboard/offers.ts';
+import { fleetOffers, releaseOffers } from '../../../../plugin/dashboard/offers.ts';
+import { release } from '../release.ts';
 
 test.for([
   [{ wave: 1 }, ['reason', 'skipCanary']],
@@ -30,4 +31,19 @@ test('A rollout that waits for an approval offers it first, for its version and 
   expect(first({ ...waiting, wave: 2, approved: [1] })?.basis).not.toBe(first(waiting)?.basis);
   expect(first({ ...waiting, waiting: { for: 'Soak' } })?.label).toBe('Pause');
   expect(first({ ...waiting, state: 'Paused' })?.label).toBe('Resume wave 1');
+});
+
+const pin = { history: 2 };
+
+test.for<[string, object, object | undefined]>([
+  ['Sync', {}, {}],
+  ['Sync', { pin }, { to: '2' }],
+  ['Unpin', { pin }, {}],
+  ['Resume', { suspend: true }, {}],
+  ['Resume', { suspend: true, pin }, { to: '2' }],
+  ['Resume', { suspend: true, syncPolicy: { mode: 'Manual' } }, undefined],
+])('%s of a Release with %j shows what it would apply: %j', ([label, spec, preview]) => {
+  const offers = releaseOffers(release({}, { spec: { source: {}, ...spec } }), false);
+  const offer = offers.find((one) => one.label === label);
+  expect([offer?.label, offer?.preview]).toEqual([label, preview]);
 });
