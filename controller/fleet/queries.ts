@@ -147,6 +147,10 @@ function resultsIn(data: unknown, labels: readonly string[]): Results {
   if (resultType !== 'scalar' && resultType !== 'vector')
     throw new UnusableAnswer(`the result is a ${resultType ?? 'nothing'}, but must be a vector or a scalar`);
   const samples = (resultType === 'scalar' ? [{ metric: {}, value: result }] : result) as Sample[];
+  if (samples.some((sample) => 'histogram' in sample))
+    throw new UnusableAnswer(
+      'the result is a native histogram: reduce it to a number, as with histogram_quantile()',
+    );
   const missing = labels.find(
     (label) => samples.length > 0 && samples.every(({ metric }) => !(label in metric)),
   );

@@ -25,6 +25,8 @@ export class Authorizer {
   readonly #options: AuthorizerOptions;
   #redaction = new Redaction();
   #header: string | undefined;
+  /** Whether there were no credentials for the last challenge. */
+  isAnonymous = false;
 
   constructor(options: AuthorizerOptions) {
     this.#options = options;
@@ -50,6 +52,7 @@ export class Authorizer {
   async answer(challenge: string, scope: string): Promise<Record<string, string>> {
     const { scheme = '', parameters = {} } = parseChallenge(challenge) ?? {};
     const credentials = await this.#options.credentials();
+    this.isAnonymous = credentials === undefined;
     this.#redaction = new Redaction();
     if (credentials !== undefined) this.#hide(credentials);
     if (scheme === 'bearer')
@@ -81,10 +84,13 @@ export class Authorizer {
     for (const one of scope?.split(' ') ?? []) query.append('scope', one);
     const { status, headers, body } = await this.#ask(url, query, credentials);
     if (status !== 200)
-      throw new RegistryError(`${from} failed with status ${status} – ${remedyFor(status)}`, {
-        status,
-        retryAfterMs: retryAfterMs(headers['retry-after']),
-      });
+      throw new RegistryError(
+        `${from} failed with status ${status} – ${remedyFor(status, '', { isAnonymous: credentials === undefined })}`,
+        {
+          status,
+          retryAfterMs: retryAfterMs(headers['retry-after']),
+        },
+      );
     const token = tokenIn(body);
     if (token === undefined) throw new RegistryError(`${from} returned no token: see its log`);
     this.#redaction.hide([token]);

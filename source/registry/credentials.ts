@@ -96,7 +96,7 @@ export function configIn(text: string, from: string): DockerConfig {
 /** The host of an entry, whose key may also be a URL such as `https://index.docker.io/v1/`. */
 export function hostOf(key: string): string {
   const bare = key
-    .replace(/^https?:\/\//, '')
+    .replace(/^(?:https?|oci):\/\//, '')
     .replace(/\/v[12]\/?$/, '')
     .replace(/\/+$/, '');
   return bare.replace(/^(?:index|registry-1)\.docker\.io(?=\/|$)/, 'docker.io');

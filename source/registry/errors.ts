@@ -28,6 +28,9 @@ const REMEDIES: Readonly<Record<number, string>> = {
   507: 'free space in the registry, or raise its quota; Convoy retries automatically',
 };
 
+const NO_LOGIN =
+  'no login was sent: check the address; a private repository needs a Secret (secretRef, --secret-ref) or credentials file with an entry for this host under "auths"';
+
 /** Registries report a full quota with different statuses. */
 const FULL = /\bquota\b|no space left/i;
 const FULL_STATUS = 507;
@@ -36,7 +39,8 @@ const FULL_STATUS = 507;
  * Returns what to do about an unexpected HTTP status.
  * @param text what the registry says about it
  */
-export function remedyFor(status: number, text = '', { isWrite = false } = {}): string {
+export function remedyFor(status: number, text = '', { isWrite = false, isAnonymous = false } = {}): string {
+  if (isAnonymous && (status === 401 || status === 403)) return NO_LOGIN;
   if (status !== FULL_STATUS && FULL.test(text)) return remedyFor(FULL_STATUS);
   if (status === 403 && isWrite) return 'grant these credentials the rights to pull, push and delete';
   return REMEDIES[status] ?? (status >= 500 ? 'Convoy retries automatically' : 'see the log of the registry');

@@ -187,7 +187,7 @@ export class Registry {
     const pauseMs = retryAfterMs(answer.headers['retry-after']);
     const remedy =
       pauseMs === undefined
-        ? remedyFor(status, text, { isWrite })
+        ? remedyFor(status, text, { isWrite, isAnonymous: this.#authorizer.isAnonymous })
         : `it asks to wait ${Math.ceil(pauseMs / 1000)}s; Convoy retries then`;
     return new RegistryError(`${this.#what(request)} failed with status ${status}${quoted} – ${remedy}`, {
       status,

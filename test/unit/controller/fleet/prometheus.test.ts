@@ -76,8 +76,17 @@ test('Hints about the query do not make the answer incomplete', async () => {
   expect(await query()).toEqual({ result: [] });
 });
 
-test('An answer in which no series has the label of `join` is not taken for one without errors', async () => {
-  const data = { resultType: 'vector', result: [{ metric: { service: 'a' }, value: [0, '500'] }] };
+test.each([
+  [
+    { metric: { service: 'a' }, value: [0, '500'] },
+    'no series has the label app of join; the first one has: service',
+  ],
+  [
+    { metric: { app: 'a' }, histogram: [0, { count: '1' }] },
+    'the result is a native histogram: reduce it to a number, as with histogram_quantile()',
+  ],
+])('The answer %j is not taken for one without errors', async (sample, why) => {
+  const data = { resultType: 'vector', result: [sample] };
   const { server } = await serverWith([200, JSON.stringify({ status: 'success', data })]);
   const queries = new Queries({
     servers: new Map([['main', server]]),
@@ -88,7 +97,7 @@ test('An answer in which no series has the label of `join` is not taken for one 
   const ask = () =>
     queries.resultsOf('a', 'up', { server: 'main', query: 'up', join: { app: 'metadata.name' } });
   await expect.poll(ask).toEqual({
-    why: 'Prometheus main gives no usable answer: no series has the label app of join; the first one has: service',
+    why: `Prometheus main gives no usable answer: ${why}`,
     isAsking: false,
   });
 });

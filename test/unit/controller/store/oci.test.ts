@@ -244,6 +244,8 @@ describe('a registry that requires authentication', () => {
     const render = renderOf('["bearer"]');
     await store.put(OWNER, render);
     expect((await store.get(OWNER, render.renderRef, unpackRender)).text).toBe(render.text);
+    const anonymous = await faulty(bearer);
+    expect(await failure(anonymous.store.held(OWNER))).toContain('status 401 – no login was sent');
   });
 
   test('and rejects the credentials causes an error without the password', async () => {

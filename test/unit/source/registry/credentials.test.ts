@@ -15,6 +15,11 @@ test.each([
     { username: 'jo', password: 'x' },
   ],
   [
+    'an address of a chart',
+    { 'oci://registry.example': { auth: base64('jo:x') } },
+    { username: 'jo', password: 'x' },
+  ],
+  [
     'the longest path',
     {
       'registry.example': { auth: base64('host:x') },
