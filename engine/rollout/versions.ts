@@ -1,4 +1,5 @@
 import type { HistoryEntry, Release, ReleaseStatus, Unfinished } from '../../api/release.ts';
+import { conditionOf } from '../status/conditions.ts';
 
 /** A render at the time at which it reached the cluster. */
 export interface Version {
@@ -87,19 +88,15 @@ export function goodVersionBefore(versions: readonly Version[], index: number): 
 }
 
 /**
- * The version that a rollback chooses. If the last one that was tried does not run, that is the one that does: a pipeline that rolls back
- * after each failure must not leave a good version.
+ * The number of the version that runs, if it is good, and the one that was tried after it has failed. There is nothing to roll back then,
+ * although a pipeline may ask for that after each failure.
  */
-export function versionForRollback(release: Release): Version | undefined {
-  const { pin, lastAttempted, rollout } = release.status ?? {};
-  const versions = versionsOf(release);
-  if (pin !== undefined) {
-    const at = versions.findLastIndex(
-      ({ renderRef, number }) => renderRef === pin.renderRef && (pin.history ?? number) === number,
-    );
-    return goodVersionBefore(versions, Math.max(at, 0));
-  }
-  const isRejected =
-    lastAttempted?.failure !== undefined && lastAttempted.renderRef !== versions[0]?.renderRef;
-  return goodVersionBefore(versions, isRejected || rollout?.state === 'RolledBack' ? -1 : 0);
+export function goodVersionBehindFailure(release: Release): number | undefined {
+  const { lastAttempted, rollout, conditions } = release.status ?? {};
+  const [running] = versionsOf(release);
+  if (release.spec.pin !== undefined || running === undefined || running.message !== undefined)
+    return undefined;
+  const hasFailed = lastAttempted?.failure !== undefined || rollout?.state === 'RolledBack';
+  const isBehind = hasFailed && lastAttempted?.renderRef !== running.renderRef;
+  return isBehind && conditionOf(conditions, 'Healthy')?.reason !== 'Degraded' ? running.number : undefined;
 }

@@ -15,7 +15,7 @@ import { check, type Checked } from './check.ts';
 import { Driver, inOrder, type Run } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
 import { followRollouts, reportRollouts, Unanswered } from './follow.ts';
-import { refuseManaged, refuseNesting, refuseOfHelm } from './manager.ts';
+import { refuseEnding, refuseManaged, refuseNesting, refuseOfHelm } from './manager.ts';
 import { earlyTimeout, refuseUnwellDependency } from '../local/limits.ts';
 import { withStability } from './settings.ts';
 import type { Written } from './verdict.ts';
@@ -152,20 +152,6 @@ async function typeOf({ session }: Driver, release: Release): ReturnType<typeof 
         'if only the controller can reach it, say what the folder is: --type yaml, kustomize or helm',
       ],
     });
-  });
-}
-
-function refuseEnding(live: Release | undefined): void {
-  if (live === undefined) return;
-  const { finalizing = false, hooks = [] } = live.status ?? {};
-  // Only this shows that an interrupted `delete --local` has removed all objects.
-  const isEmptied = hooks.some(({ phase, startedAt }) => phase === 'postDelete' && startedAt !== undefined);
-  if (live.metadata.deletionTimestamp === undefined && !finalizing && !isEmptied) return;
-  const { name, namespace = '' } = live.metadata;
-  throw new CliProblem(`Release ${name} in ${namespace} is being deleted`, {
-    hints: [
-      `to finish that: kubectl convoy delete ${name} -n ${namespace}${live.status?.local === undefined ? '' : ' --local'}`,
-    ],
   });
 }
 

@@ -126,3 +126,18 @@ export async function refuseOfHelm(
       hints: ['give them other names, or use the NAME of that release', 'to take them over: add --force'],
     });
 }
+
+/** @throws CliProblem if the Release is being deleted */
+export function refuseEnding(live: Release | undefined): void {
+  if (live === undefined) return;
+  const { finalizing = false, hooks = [] } = live.status ?? {};
+  // Only this shows that an interrupted `delete --local` has removed all objects.
+  const isEmptied = hooks.some(({ phase, startedAt }) => phase === 'postDelete' && startedAt !== undefined);
+  if (live.metadata.deletionTimestamp === undefined && !finalizing && !isEmptied) return;
+  const { name, namespace = '' } = live.metadata;
+  throw new CliProblem(`Release ${name} in ${namespace} is being deleted`, {
+    hints: [
+      `to finish that: kubectl convoy delete ${name} -n ${namespace}${live.status?.local === undefined ? '' : ' --local'}`,
+    ],
+  });
+}

@@ -6,7 +6,7 @@ import { diffRelease } from '../../client/diff/diffRelease.ts';
 import { releaseInput } from '../../client/diff/input.ts';
 import { isInDoubt } from '../../client/diff/report.ts';
 import type { Session } from '../../client/session/session.ts';
-import { versionForRollback, versionsOf } from '../../engine/rollout/versions.ts';
+import { goodVersionBefore, goodVersionBehindFailure, versionsOf } from '../../engine/rollout/versions.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { parseReference, type Reference } from '../../client/history/stored.ts';
 import { textOf } from '../cli/io.ts';
@@ -19,6 +19,7 @@ import { readInventory } from '../../client/session/inventory.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { Driver } from './drive.ts';
 import { followRollouts, reportRollouts } from './follow.ts';
+import { refuseEnding } from './manager.ts';
 import { isRollbackPin } from './wanted.ts';
 import { writeRelease } from './write.ts';
 import type { Invocation } from '../cli/command.ts';
@@ -39,17 +40,16 @@ export const rollback = async (call: Invocation): Promise<number> => {
     const written = 'unreadable' in inventory ? [] : inventory.map(entryKey);
     return await driver.run({ releases: [read], written, deleted: [] }, async (run) => {
       const live = await getRelease(session, name);
+      refuseEnding(live);
       refuseSuspended(live);
+      const running = asked === undefined ? goodVersionBehindFailure(live) : undefined;
+      if (running !== undefined) {
+        io.stdout.write(staysText(live, running));
+        return 0;
+      }
       const named = await findHeld(session, live, asked ?? versionBefore(live));
       const to = String(named.number ?? named.renderRef);
-      const stays =
-        asked === undefined &&
-        named.renderRef === versionsOf(live)[0]?.renderRef &&
-        live.spec.pin === undefined;
-      const what = stays
-        ? `stays at version ${to}, since the one after it has failed. To go further back, repeat the command`
-        : `goes back to version ${to}`;
-      io.stdout.write(`Release ${name} in ${session.namespace} ${what}.\n\n`);
+      io.stdout.write(`Release ${name} in ${session.namespace} goes back to version ${to}.\n\n`);
       await showChanges(call, session, parseReference(to, '--to'));
       io.stdout.write('\n');
       const pin = pinOf(named, flags.reason ?? live.spec.pin?.reason ?? 'kubectl convoy rollback');
@@ -91,12 +91,23 @@ function versionBefore(release: Release): Reference {
   const { pin } = release.spec;
   if ((isRollbackPin(release) || isRollbackPin(release, HELD)) && readinessOf(release).status !== 'True')
     return parseReference(String(pin?.history ?? pin?.renderRef), 'spec.pin');
-  const number = versionForRollback(release)?.number;
+  const versions = versionsOf(release);
+  const pinned = release.status?.pin;
+  const at = versions.findLastIndex(
+    ({ renderRef, number }) => renderRef === pinned?.renderRef && (pinned.history ?? number) === number,
+  );
+  const number = goodVersionBefore(versions, Math.max(at, 0))?.number;
   if (number !== undefined) return { number };
   const { name, namespace = '' } = release.metadata;
   throw new CliProblem(`Release ${name} in ${namespace} has no healthy version before the present one`, {
     hints: [`to list the versions, one of which you can choose with --to: ${historyCommand(release)}`],
   });
+}
+
+function staysText(release: Release, number: number): string {
+  const { name, namespace = '' } = release.metadata;
+  return `Release ${name} in ${namespace} runs version ${number}, since the one after it has failed. Nothing was changed.
+To pin it, add --to ${number}. To choose an earlier one: ${historyCommand(release)}\n`;
 }
 
 function historyCommand({ metadata: { name, namespace = '' } }: Release): string {

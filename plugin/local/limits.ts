@@ -24,8 +24,14 @@ export async function refuseUnwellDependency(
   release: Release,
   change: { company: readonly Release[]; renderRef?: string | undefined },
 ): Promise<void> {
-  const applied = release.status?.lastSuccessful?.renderRef;
-  if (applied !== undefined && applied === change.renderRef) return;
+  const { lastSuccessful, attempt, rollout } = release.status ?? {};
+  // Like the controller, this holds back no render that has begun.
+  const begun = [
+    lastSuccessful,
+    attempt?.waves && attempt,
+    attempt?.kind === 'Rollback' ? rollout : undefined,
+  ];
+  if (begun.some((one) => one !== undefined && one.renderRef === change.renderRef)) return;
   for (const { key, strategy, namespace, name } of dependenciesOf(release)) {
     if (strategy === 'waitForApplied' || change.company.some((one) => storeKey(one) === key)) continue;
     const other = await reader.find({ namespace, name });

@@ -45,6 +45,7 @@ test('A Release that is applied after an interrupted deletion runs all its delet
 test('Once its objects are gone, the deletion has to be finished first', async () => {
   const apply = await interruptedIn('post');
   expect(await ends(1, convoy(apply))).toMatch(/is being deleted[^]*delete app .*--local/);
+  expect(await ends(1, convoy(local('rollback', 'app')))).toContain('is being deleted');
   await ends(0, convoy(local('delete', 'app')));
   await ends(0, convoy(apply));
 });

@@ -192,8 +192,10 @@ test('A rollback after a failed hook stays at the version that runs, and names t
   await ends(0, apply(web('one')));
   await ends(0, apply(web('two')));
   await ends(1, apply(`${web('three')}\n---\n${hookYaml('migrate', 'preSync', { fail: 'exit' })}`));
-  expect(await ends(0, run('rollback', 'app'))).toContain('stays at version 2');
+  expect(await ends(0, run('rollback', 'app'))).toMatch(/runs version 2,.* Nothing was changed/);
+  expect((await releases.get()).spec.pin).toBeUndefined();
   expect(await releases.dataOf('web')).toEqual({ value: 'two' });
+  await ends(0, run('rollback', 'app', '--to=2'));
   await ends(0, run('release', 'allow-drift', 'app', 'configmap/web', '--for=1h', '--reason=x'));
   expect(await ends(0, run('rollback', 'app'))).toMatch(
     /back to version 1[^]*Emergency edits of all fields of ConfigMap web/,

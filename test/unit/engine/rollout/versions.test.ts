@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { goodVersionBefore, versionForRollback, versionsOf } from '../../../../engine/rollout/versions.ts';
+import {
+  goodVersionBefore,
+  goodVersionBehindFailure,
+  versionsOf,
+} from '../../../../engine/rollout/versions.ts';
 
 const [good, bad] = ['good', 'bad'].map((name) => ({ renderRef: name, revision: name }));
 const minute = (number: number) => `2026-01-01T00:0${number}:00Z`;
@@ -44,17 +48,24 @@ const two = {
 };
 const failure = { stage: 'PreSync', message: 'the hook has failed' };
 
+const rejected = { ...two, lastAttempted: { renderRef: 'three', failure } };
+
 test.each([
-  ['that runs', { ...two, lastAttempted: { renderRef: 'two' } }, 1],
-  ['that runs while its source fails', { ...two, lastAttempted: { renderRef: 'two', failure } }, 1],
-  ['that only waits', { ...two, lastAttempted: { renderRef: 'three' } }, 1],
-  ['that has failed before its first object', { ...two, lastAttempted: { renderRef: 'three', failure } }, 2],
+  ['runs', { ...two, lastAttempted: { renderRef: 'two' } }, undefined],
+  ['runs while its source fails', { ...two, lastAttempted: { renderRef: 'two', failure } }, undefined],
+  ['only waits', { ...two, lastAttempted: { renderRef: 'three' } }, undefined],
+  ['has failed before its first object', rejected, 2],
   [
-    'that has failed, and a rollback',
-    { ...two, lastAttempted: { renderRef: 'two' }, pin: { renderRef: 'two', history: 2 } },
-    1,
+    'has failed half-way',
+    { ...rejected, attempt: { kind: 'Sync', renderRef: 'three', waves: [] } },
+    undefined,
   ],
-  ['that was taken back', { ...rolledBack, lastAttempted: bad, rollout: { state: 'RolledBack' } }, 1],
-])('After a version %s, a rollback chooses the last good one before it', (_, status, number) => {
-  expect(versionForRollback({ status } as never)?.number).toBe(number);
+  [
+    'has failed over a degraded one',
+    { ...rejected, conditions: [{ type: 'Healthy', reason: 'Degraded' }] },
+    undefined,
+  ],
+  ['was taken back', { ...rolledBack, lastAttempted: bad, rollout: { state: 'RolledBack' } }, 1],
+])('If the last version %s, a rollback leaves only a good one alone', (_, status, number) => {
+  expect(goodVersionBehindFailure({ spec: {}, status } as never)).toBe(number);
 });
