@@ -16,8 +16,6 @@ type Settings = Pick<
   | 'prune'
   | 'sopsSecret'
   | 'remotes'
-  | 'secretRef'
-  | 'filenames'
   | 'compatibility'
   | 'deleteHooks'
 >;
@@ -101,17 +99,23 @@ export function withSettings(given: ReleaseSpec, flags: Settings, isNew: boolean
   if (flags.compatibility.length > 0)
     spec.content = { ...spec.content, compatibility: [...new Set(flags.compatibility)] };
   if (flags.deleteHooks !== undefined) spec.content = { ...spec.content, deleteHooks: flags.deleteHooks };
-  // Files need no login themselves.
-  const login = flags.filenames.length > 0 &&
-    flags.secretRef !== undefined && { secretRef: { name: flags.secretRef } };
   if (remotes.length > 0)
     spec.content = {
       ...spec.content,
-      remotes: remotes.map((url) => ({
-        ...spec.content?.remotes?.find((one) => one.url === url),
-        url,
-        ...login,
-      })),
+      remotes: remotes.map((url) => spec.content?.remotes?.find((one) => one.url === url) ?? { url }),
     };
   return spec;
+}
+
+/** Local files need no login themselves, so `--secret-ref` is for the servers of `--remote`. */
+export function withRemoteLogin(
+  spec: ReleaseSpec,
+  { secretRef: name }: Pick<Flags, 'secretRef'>,
+): ReleaseSpec {
+  const { remotes } = spec.content ?? {};
+  if (name === undefined || remotes === undefined) return spec;
+  return {
+    ...spec,
+    content: { ...spec.content, remotes: remotes.map((one) => ({ ...one, secretRef: { name } })) },
+  };
 }

@@ -8,7 +8,7 @@ import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { readContent } from './files.ts';
 import { remoteSource } from './remote.ts';
-import { withAllowEmpty, withHookTime, withSettings } from './settings.ts';
+import { withAllowEmpty, withHookTime, withRemoteLogin, withSettings } from './settings.ts';
 import { secretsOf, sourceOf, uploadNames } from './uploads.ts';
 import { namesValues, valuesOfHelm, type ValuesWish, withValues } from './values.ts';
 
@@ -96,7 +96,7 @@ function startOf({ written, live }: Wish): ReleaseSpec {
 
 async function withFiles(
   release: Release,
-  { named, written }: Wish,
+  { named, written, flags }: Wish,
 ): Promise<{ spec: ReleaseSpec; uploads: KubeObject[] }> {
   const { files, type, path } = await readContent(named, release.spec, written !== undefined);
   const uploads = secretsOf(release, files);
@@ -111,7 +111,7 @@ async function withFiles(
     source: sourceOf(uploads),
     content: { ...content, type, ...(path !== '.' && { path }) },
   };
-  return { spec, uploads };
+  return { spec: withRemoteLogin(spec, flags), uploads };
 }
 
 async function withRemote(

@@ -126,7 +126,7 @@ export const FLAGS = {
   },
   'secret-ref': text(
     'SECRET',
-    'Secret with the credentials for --chart or --git; with -f, for each --remote',
+    'Secret with the credentials for --chart or --git; with local files, for each --remote',
   ),
   'sops-secret': text('SECRET', 'Secret with age keys, to decrypt files of SOPS'),
   remote: list('URL', 'Allow remote bases, submodules and chart dependencies below this address; repeatable'),

@@ -80,7 +80,11 @@ export function credentialsIn(
   const found =
     entries.find(({ key }) => wanted.startsWith(`${key}/`)) ??
     // Docker ignores the path of a URL.
-    entries.find(({ given, key }) => given.includes('://') && key.startsWith(`${hostOf(host)}/`));
+    entries.find(({ given, key }) => given.includes('://') && key.startsWith(`${hostOf(host)}/`)) ??
+    // People copy the address of a chart.
+    entries.find(
+      ({ key, entry }) => `oci://${wanted}`.startsWith(`${key}/`) && Object.keys(entry).length > 0,
+    );
   return found === undefined ? undefined : read(found.entry, `${from}: the entry for ${found.key}`);
 }
 
@@ -96,7 +100,7 @@ export function configIn(text: string, from: string): DockerConfig {
 /** The host of an entry, whose key may also be a URL such as `https://index.docker.io/v1/`. */
 export function hostOf(key: string): string {
   const bare = key
-    .replace(/^(?:https?|oci):\/\//, '')
+    .replace(/^https?:\/\//, '')
     .replace(/\/v[12]\/?$/, '')
     .replace(/\/+$/, '');
   return bare.replace(/^(?:index|registry-1)\.docker\.io(?=\/|$)/, 'docker.io');

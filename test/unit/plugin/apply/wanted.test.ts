@@ -273,3 +273,13 @@ test('With files, --secret-ref is the login for the remotes', async () => {
   ).release;
   expect(spec.content?.remotes).toEqual([{ url: 'https://charts.example', secretRef: { name: 'login' } }]);
 });
+
+test('The login of a source goes to no remote, also if a file defines the Release', async () => {
+  const spec = { source: { git: { url: 'https://git.example/shop.git' } } };
+  const folder = await folderWith({ 'a.yaml': JSON.stringify(release(undefined, { spec })) });
+  const flags = ['--remote', 'https://charts.example', '--secret-ref', 'login'];
+  expect((await wanted(['-f', `${folder}/a.yaml`, ...flags])).release.spec).toEqual({
+    source: { git: { ...spec.source.git, secretRef: { name: 'login' } } },
+    content: expect.objectContaining({ remotes: [{ url: 'https://charts.example' }] }) as unknown,
+  });
+});

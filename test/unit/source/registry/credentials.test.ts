@@ -71,3 +71,12 @@ test('a missing file is an error only if the user configured it', async () => {
     'the credentials file /nowhere/config.json cannot be read (ENOENT)',
   );
 });
+
+test('An entry with oci:// neither replaces another one nor goes to another path', () => {
+  const [own, other] = [
+    { username: 'jo', password: 'x' },
+    { username: 'other', password: 'y' },
+  ];
+  expect(read({ 'oci://registry.example': other, 'registry.example': own })).toEqual(own);
+  expect(read({ 'oci://registry.example/others': other, 'oci://registry.example': {} })).toBeUndefined();
+});
