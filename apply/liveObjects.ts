@@ -70,16 +70,27 @@ export class LiveObjects {
   }
 }
 
-/** The rights of a RoleBinding go with its Namespace, so the answer for an object that went too is 403, not 404. */
-export function unlessNamespaceGone(
+/** The rights of a RoleBinding go with its Namespace, so the answer for what went too is 403, not 404. */
+export async function isOfGoneNamespace(
+  error: unknown,
   { watcher }: TargetCluster,
+  name: string,
+): Promise<boolean> {
+  // If Convoy cannot read the Namespace either, the missing right is what to report.
+  return (
+    name !== '' &&
+    isForbidden(error) &&
+    (await watcher.get(NAMESPACES, { name }).then(() => false, isNotFound))
+  );
+}
+
+/** For `catch`: such an object does not exist. */
+export function unlessNamespaceGone(
+  cluster: TargetCluster,
   name: string,
 ): (error: unknown) => Promise<undefined> {
   return async (error) => {
-    if (name === '' || !isForbidden(error)) throw error;
-    // If Convoy cannot read the Namespace either, the missing right is what to report.
-    if (!(await watcher.get(NAMESPACES, { name }).then(() => false, isNotFound))) throw error;
-    return undefined;
+    if (!(await isOfGoneNamespace(error, cluster, name))) throw error;
   };
 }
 

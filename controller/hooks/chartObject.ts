@@ -2,6 +2,7 @@ import { keyOf, type KubeObject } from '../../api/object.ts';
 import { isOwnedBy, isOwnedByAnother, labelledOwner } from '../../api/ownership.ts';
 import type { HookStatus, Release } from '../../api/release.ts';
 import { awaitGone, blockers } from '../../apply/gone.ts';
+import { unlessNamespaceGone } from '../../apply/liveObjects.ts';
 import { applyObject, resourceOf } from '../../apply/object.ts';
 import { otherOwner } from '../../apply/ownership.ts';
 import { type ChartHook, hookKey } from '../../engine/hooks/chartHook.ts';
@@ -102,5 +103,6 @@ async function deleteLive(
   const { uid = '' } = metadata;
   return await target.client
     .delete(resource, metadata, { uid, propagationPolicy })
-    .catch(unless(isNotFound, isConflict));
+    .catch(unless(isNotFound, isConflict))
+    .catch(unlessNamespaceGone(target, metadata.namespace ?? ''));
 }

@@ -14,7 +14,7 @@ import type { Services } from '../run/services.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
 import { NotServed } from '../../apply/errors.ts';
 import { hookKey, isSpent, isWork } from '../../engine/hooks/chartHook.ts';
-import { unlessNamespaceGone } from '../../apply/liveObjects.ts';
+import { isOfGoneNamespace, unlessNamespaceGone } from '../../apply/liveObjects.ts';
 import { runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 import { createChartObject, deleteChartObject, type HookObject } from './chartObject.ts';
 
@@ -188,7 +188,9 @@ async function makeJob(status: HookStatus, { run, hook, sync, occasion }: HookCo
     if (isAlreadyExists(error)) return { job: await findLive(client, JOBS, at, { signal }) };
     const { retryable, message, namespace } = applyErrorOf(keyOf(job), error, { sent: job });
     const isRetryable = retryable || error instanceof NotServed;
-    return { refused: message, isRetryable, hasNoNamespace: namespace !== undefined };
+    const hasNoNamespace =
+      namespace !== undefined || (await isOfGoneNamespace(error, services.target, at.namespace));
+    return { refused: message, isRetryable, hasNoNamespace };
   }
 }
 
@@ -197,7 +199,11 @@ async function findJob(status: HookStatus, { run }: HookContext): Promise<HookOb
   const { services, signal } = run;
   const { uid = '' } = status;
   const resource = await runnerOf(services, status);
-  const job = resource && (await findLive(services.target.client, resource, hookKey(status), { signal }));
+  const job =
+    resource &&
+    (await findLive(services.target.client, resource, hookKey(status), { signal }).catch(
+      unlessNamespaceGone(services.target, status.namespace),
+    ));
   return { job: job?.metadata.uid === uid ? job : services.hookJobs.lastSeen(uid) };
 }
 

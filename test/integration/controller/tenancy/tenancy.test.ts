@@ -8,6 +8,7 @@ import { useOwnController } from '../../../support/useController.ts';
 import { configMapYaml, createRelease, readyMessage, waitForReady } from '../../../support/releases.ts';
 import { documents, NAME, Releases } from '../fixture.ts';
 import { createRole, createTenant, createVictim, giveRights, refusal, takeRights } from './tenantObjects.ts';
+import { createChart, hookJob } from '../../../sources/chart.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 
 // The controller itself has all permissions, so every denied request is one of the tenant.
@@ -358,7 +359,11 @@ test(
       '--clusterrole=cluster-admin',
       `--user=${userOf()}`,
     );
-    await releases.create({ ...inlined(configMapYaml('web')), targetNamespace: target });
+    const template = [configMapYaml('web'), hookJob('in', 'pre-install'), hookJob('out', 'pre-delete')];
+    await createChart(releases, template.join('\n---\n'), {
+      targetNamespace: target,
+      content: { type: 'helm', deleteHooks: true },
+    });
     await releases.ready('Applied');
     await cluster.kubectl('delete', 'namespace', target);
     await releases.deleteAndWait();
