@@ -14,12 +14,16 @@ export function hasAddress(source: Source): boolean {
  */
 export function followedBy({ git, chart, oci, http }: Source, revision: string): string {
   if (git !== undefined) {
-    const { url, tag, semver, commit, branch = /^(.*?)@sha\d+:/.exec(revision)?.[1] } = git;
-    const { host = '', pathname = url } = parseGitUrl(url) ?? {};
-    const ref = (tag ?? semver ?? commit) === undefined ? { branch } : { tag, semver, commit };
-    return JSON.stringify([host.toLowerCase() + pathname.replace(/(?:\.git)?\/*$/, ''), ref]);
+    const { url, tag, semver, commit, branch = 'HEAD' } = git;
+    const { protocol, host = '', hostname = '', pathname = url } = parseGitUrl(url) ?? {};
+    const server = (protocol === 'ssh:' ? hostname : host).toLowerCase();
+    const name = branch === 'HEAD' ? /^(.*?)@sha\d+:/.exec(revision)?.[1] : branch;
+    const ref = (tag ?? semver ?? commit) === undefined ? { name } : { tag, semver, commit };
+    return JSON.stringify([server + pathname.replace(/(?:\.git)?\/*$/, ''), ref]);
   }
-  const { url = '', ...rest } = { ...chart, ...http, ...oci };
+  // A web server may send each login something else.
+  if (http !== undefined) return canonicalJson(http);
+  const { url = '', ...rest } = { ...chart, ...oci };
   return canonicalJson([url.replace(/\/+$/, ''), omit(rest, 'secretRef', 'insecure')]);
 }
 

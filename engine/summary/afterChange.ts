@@ -6,7 +6,8 @@ const ON_REQUEST = 'In manual mode, Convoy applies its source only when you requ
 
 export function afterResume({ spec, status }: Release): string {
   if (spec.pin !== undefined) return 'Convoy applies the pinned version.';
-  if (status?.rollout?.state === 'RolledBack') return 'It stays rolled back until a new version is applied.';
+  if (status?.rollout?.state === 'RolledBack')
+    return 'It stays rolled back. Its source is applied only if it has changed.';
   return spec.syncPolicy?.mode === 'Manual'
     ? ON_REQUEST
     : 'Convoy applies its current source, and corrects drift.';

@@ -93,6 +93,8 @@ test.each([
   [{ git: shop }, { git: { ...shop, url: 'git@git.example:team/shop' } }, true],
   [{ git: shop }, { git: { url: 'https://GIT.example/team/shop/' } }, true],
   [{ chart }, { chart: { ...chart, url: `${chart.url}/`, ...login } }, true],
+  [{ git: shop }, { git: { url: 'ssh://git@git.example:2222/team/shop.git', branch: 'HEAD' } }, true],
+  [{ http: { url: shop.url } }, { http: { url: shop.url, ...login } }, false],
   [{ git: shop }, { git: { ...shop, branch: 'next' } }, false],
   [{ git: shop }, { git: { url: shop.url, tag: 'main' } }, false],
   [{ git: shop }, { git: { ...shop, url: 'https://git.example:8443/team/shop.git' } }, false],
