@@ -70,7 +70,10 @@ export class Notifier<T extends WithReceivers, News> {
     if (postOf === undefined || this.#told.get(key) === said) return;
     this.#told.set(key, said);
     sender.send(
-      this.#addressOf(object, receiver.secretRef),
+      {
+        ...this.#addressOf(object, receiver.secretRef),
+        commit: { key: `${uid} ${key}`, state: status.state },
+      },
       ({ installation, token }) =>
         postOf(status, { context: `convoy/${installation}/${path}`, token: token() }),
       (why) => {

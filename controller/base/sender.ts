@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { LRUCache } from 'lru-cache';
 import pLimit from 'p-limit';
-import type { Post } from '../../api/notifications.ts';
+import type { CommitStatus, Post } from '../../api/notifications.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { secretText } from '../../kube/secretText.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -19,6 +20,8 @@ export interface Address {
   client: KubeClient;
   namespace: string;
   name: string;
+  /** Set for the status of a commit. */
+  commit?: { key: string; state: CommitStatus['state'] };
 }
 
 interface Receiver {
@@ -27,12 +30,16 @@ interface Receiver {
   token: () => string;
 }
 
+type Found = Pick<Receiver, 'token'> & { url: string; uid: string };
+
 /** Sends the notifications of Releases and Fleets. A message may be lost, and none ever delays anything else. */
 export class Sender {
   readonly #outbox: Outbox;
   /** Secrets are read one after another, so that the messages keep their order. */
   readonly #inOrder = pLimit(1);
   readonly #underWay = new Set<Promise<unknown>>();
+  /** Who was told that a commit is pending. The Secret may go with its Namespace before the Release does. */
+  readonly #pending = new LRUCache<string, Found>({ maxSize: 10_000, sizeCalculation: () => 1 });
 
   readonly #installation: string | undefined;
 
@@ -44,7 +51,7 @@ export class Sender {
 
   /** Returns at once. */
   send(to: Address, postOf: (receiver: Receiver) => Post, onError: (message: string) => void): void {
-    const sending = this.#inOrder(() => receiverAt(to))
+    const sending = this.#inOrder(() => this.#receiverAt(to))
       .then(({ url, token, uid }) => {
         // The Secret is another one in each cluster.
         const { body, ...options } = postOf({ token, installation: this.#installation ?? uid.slice(0, 8) });
@@ -57,6 +64,19 @@ export class Sender {
       });
     this.#underWay.add(sending);
     void sending.then(() => this.#underWay.delete(sending));
+  }
+
+  /** @throws NotDelivered */
+  async #receiverAt({ commit, ...to }: Address): Promise<Found> {
+    if (commit === undefined) return await receiverAt(to);
+    const found = await receiverAt(to).catch((error: unknown) => {
+      const told = commit.state === 'Replaced' ? this.#pending.get(commit.key) : undefined;
+      if (told === undefined) throw error;
+      return told;
+    });
+    if (commit.state === 'Pending') this.#pending.set(commit.key, found);
+    else this.#pending.delete(commit.key);
+    return found;
   }
 
   /** @param waitMs for the messages that are under way */
@@ -82,7 +102,7 @@ async function secretAt({ client, ...at }: Address): Promise<KubeObject> {
 }
 
 /** @throws NotDelivered */
-async function receiverAt(to: Address): Promise<Pick<Receiver, 'token'> & { url: string; uid: string }> {
+async function receiverAt(to: Address): Promise<Found> {
   const secret = await secretAt(to);
   const read = (key: string): string => secretText(secret, key).trim();
   const url = read('url');

@@ -233,3 +233,31 @@ test.each(['old', 'new'])(
     ).toEqual(['pending', 'success', 'success']);
   },
 );
+
+test('If the Secret has gone with its Namespace, a pending commit is still ended, and nothing else is sent', async () => {
+  received.length = 0;
+  answers = [];
+  const data = { url: btoa(address()), token: btoa('token') };
+  const get = vi.fn<() => Promise<object>>().mockResolvedValueOnce({ metadata: {}, data });
+  get.mockRejectedValue(new Error('gone'));
+  const sender = new Sender(new AllowedNetworks({ local: true }));
+  senders.push(sender);
+  const errors: string[] = [];
+  const notifier = new Notifier({
+    messageOf: fleetMessage,
+    clientOf: () => ({ get }) as unknown as KubeClient,
+    sender,
+    onError: (_, message) => errors.push(message),
+  });
+  const notifications: Fleet['spec']['notifications'] = [{ format: 'GitHub', secretRef: { name: 'git' } }];
+  notifier.sendCommits({ ...fleet, kind: 'Fleet', spec: { ...fleet.spec, notifications } }, [
+    { commit: 'a', state: 'Pending', description: '' },
+    { commit: 'a', state: 'Succeeded', description: '' },
+    { commit: 'b', state: 'Replaced', description: '' },
+    { commit: 'a', state: 'Replaced', description: '' },
+  ]);
+  await expect
+    .poll(() => received.map((body) => (JSON.parse(body) as { state: string }).state))
+    .toEqual(['pending', 'error']);
+  expect(errors).toHaveLength(2);
+});
