@@ -1,5 +1,4 @@
 import type { HistoryEntry, Release, ReleaseStatus, Unfinished } from '../../api/release.ts';
-import { conditionOf } from '../status/conditions.ts';
 
 /** A render at the time at which it reached the cluster. */
 export interface Version {
@@ -92,11 +91,12 @@ export function goodVersionBefore(versions: readonly Version[], index: number): 
  * although a pipeline may ask for that after each failure.
  */
 export function goodVersionBehindFailure(release: Release): number | undefined {
-  const { lastAttempted, rollout, conditions } = release.status ?? {};
+  const { lastAttempted, rollout, conditions = [] } = release.status ?? {};
   const [running] = versionsOf(release);
   if (release.spec.pin !== undefined || running === undefined || running.message !== undefined)
     return undefined;
   const hasFailed = lastAttempted?.failure !== undefined || rollout?.state === 'RolledBack';
   const isBehind = hasFailed && lastAttempted?.renderRef !== running.renderRef;
-  return isBehind && conditionOf(conditions, 'Healthy')?.reason !== 'Degraded' ? running.number : undefined;
+  const isDegraded = conditions.some(({ type, reason }) => type === 'Healthy' && reason === 'Degraded');
+  return isBehind && !isDegraded ? running.number : undefined;
 }

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { FleetRollout } from '../../../../api/fleet/rollout.ts';
 import { storeKey } from '../../../../api/object.ts';
 import { Announcer } from '../../../../controller/fleet/announcer.ts';
 import { statusWrites } from '../../../../engine/fleet/state/news.ts';
@@ -13,7 +12,7 @@ function deletedAfter({ fleet, rollout }: World, writes: Write[] = []) {
   const [reasons, commits]: [string[], unknown[]] = [[], []];
   const announcer = new Announcer({
     send: (_, news) => reasons.push(...news.map(({ reason }) => reason)),
-    sendCommits: (_, statuses = []) => commits.push(...statuses),
+    sendCommits: (_, statuses) => commits.push(...(statuses ?? [])),
   });
   announcer.ticked({ fleet, rollout, tickedAt: new Date(0) }, writes);
   announcer.deleted(storeKey(fleet));
@@ -41,7 +40,7 @@ test('A Fleet that is deleted during a rollout fails its commit, and shows that 
 
 test('A rollout that the last tick has completed is not announced as aborted', () => {
   const world = during();
-  const rollout = world.rollout as FleetRollout;
+  const { rollout } = world;
   expect(deletedAfter(world, statusWrites(rollout, { ...rollout.status, state: 'Completed' }))).toMatchObject(
     {
       reasons: ['RolloutCompleted'],
