@@ -64,6 +64,7 @@ export class TrackedObject {
   /** Since when it is assessed as Healthy, while it does not count as such yet. */
   #healthySince: number | undefined;
   #sent: SentApply | undefined;
+  #uncorrected: { digest: string; drift: string } | undefined;
   /** The state right after the last apply, which drift is measured against. */
   #baseline: { uid: string; mark: string } | undefined;
   #seen: Seen | undefined;
@@ -268,6 +269,12 @@ export class TrackedObject {
     this.#baseline = undefined;
   }
 
+  /** @returns the drift that the coming apply corrects, also if an apply that has failed was to correct it */
+  correcting(digest: string, drift: string | undefined): string | undefined {
+    if (drift !== undefined) this.#uncorrected = { digest, drift };
+    return this.#uncorrected?.digest === digest ? this.#uncorrected.drift : undefined;
+  }
+
   /** An apply is sent. Until it is answered, changes are not reported as drift. */
   beginApply(): void {
     this.#sending ??= Promise.withResolvers();
@@ -286,6 +293,7 @@ export class TrackedObject {
    * @returns `drift` if the object has changed again before the answer arrived
    */
   applied(observed: Observed, sent: SentApply, now: number): 'drift' | undefined {
+    this.#uncorrected = undefined;
     const { uid = '', resourceVersion = '' } = observed.metadata;
     const before = this.#seenBefore;
     this.#applies += 1;

@@ -130,7 +130,8 @@ export class ObjectApplier {
     const tracked = this.#observer.get(key);
     const isApplied = tracked?.renderRef === sent.renderRef;
     // A field that is left to others is not reverted.
-    const reverted = isApplied && sent.spared === undefined ? tracked.drift : undefined;
+    const drift = isApplied && sent.spared === undefined ? tracked.drift : undefined;
+    const reverted = tracked?.correcting(sent.digest, drift);
     tracked?.beginApply();
     try {
       const knownUid = inventory.get(key)?.uid;

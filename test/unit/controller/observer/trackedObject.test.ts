@@ -392,3 +392,14 @@ describe('With stableFor', () => {
     expect(stateOf(waiting({ state: 'Healthy', message: '', since: 0 }))).toBe('Healthy');
   });
 });
+
+test('A correction that has failed is still reported when it succeeds, once, and not for another manifest', () => {
+  const object = applied();
+  object.correcting(SENT.digest, 'changed by kubectl');
+  failAnApply(object);
+  expect(object.correcting('body-2', undefined)).toBeUndefined();
+  expect(object.correcting(SENT.digest, undefined)).toBe('changed by kubectl');
+  object.beginApply();
+  object.applied(state({ version: 12 }), SENT, 2000);
+  expect(object.correcting(SENT.digest, undefined)).toBeUndefined();
+});
