@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { FORCE_FINALIZE } from '../../api/annotations.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
+import { originOf } from '../../engine/source/place.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { Bell } from '../base/bell.ts';
 import { othersThan, reasonOf } from './heirs.ts';
@@ -141,7 +142,5 @@ function seemsBehind({ metadata, spec, status }: Release, own: Release, isRecent
 
 /** Whether two sources read the same ConfigMap, Secret or repository in different ways. */
 function isOtherPart(a: Source, b: Source): boolean {
-  const originOf = ({ configMap, secret, git }: Source): string | undefined =>
-    configMap?.name ?? secret?.names[0] ?? git?.url;
   return originOf(a) !== undefined && originOf(a) === originOf(b) && !isDeepStrictEqual(a, b);
 }

@@ -23,7 +23,14 @@ import { report } from '../run/report.ts';
 import { StoredRelease } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 import { InventoryStore } from '../store/inventory.ts';
-import { deleteObjects, type DeletionRun, type Obstacle } from '../waves/deleteObjects.ts';
+import {
+  deleteObjects,
+  type DeletionRun,
+  type Moves,
+  NO_MOVES,
+  type Obstacle,
+} from '../waves/deleteObjects.ts';
+import { movesToSilent } from './applying/moves.ts';
 import { announce } from './outcome/events.ts';
 import { listBeforeApply } from './rendering/listing.ts';
 import { planRender } from './rendering/render.ts';
@@ -170,7 +177,8 @@ async function removeHooksAndObjects(removal: Removal): Promise<Obstacle | undef
 }
 
 /** Delete hooks can destroy data, so they need consent, and never run if another Release goes on with the objects. */
-async function runsDeleteHooks({ services, release, store, signal }: Removal): Promise<boolean | Obstacle> {
+async function runsDeleteHooks(removal: Removal): Promise<boolean | Obstacle> {
+  const { services, release, store, signal } = removal;
   if (!wantsDeleteHooks(release.spec) || isForced(release)) return false;
   if (await isNamespaceEnding(services, release)) return false;
   if (hasDeleteHooks(release)) return true;
@@ -179,6 +187,7 @@ async function runsDeleteHooks({ services, release, store, signal }: Removal): P
   const awaited = services.heirs.awaitedFrom(release);
   const entries = (await store.read()).entries();
   if (entries.some(({ handedOver }) => handedOver === true)) return false;
+  if ((await movesOf(removal, entries)).heirs.size > 0) return false;
   const objects = new LiveObjects(services.target, signal);
   const found = await pMap(entries, (entry) => objects.find(entry), {
     concurrency: CONCURRENCY,
@@ -190,6 +199,12 @@ async function runsDeleteHooks({ services, release, store, signal }: Removal): P
         isAdoptedInVain(one.live, release) ||
         awaited.has(one.live.metadata.uid ?? '')),
   );
+}
+
+async function movesOf(removal: Removal, entries: readonly InventoryEntry[]): Promise<Moves> {
+  if (isForced(removal.release)) return NO_MOVES;
+  const { deletionTimestamp = '' } = removal.release.metadata;
+  return await movesToSilent({ ...removal, redaction: new Redaction() }, entries, deletionTimestamp);
 }
 
 /**
@@ -240,8 +255,14 @@ async function removeObjects(
   for (const entry of inventory.entries()) if (entry.namespace === ending) inventory.drop(entryKey(entry));
   const entries = inventory.entries().filter(({ namespace }) => only === undefined || namespace === only);
   try {
-    const goingBack = takenBackBy(release);
-    return await deleteObjects(removal, { cause: 'Delete', inventory, entries, waitMs: WAIT_MS, goingBack });
+    return await deleteObjects(removal, {
+      cause: 'Delete',
+      inventory,
+      entries,
+      waitMs: WAIT_MS,
+      goingBack: takenBackBy(release),
+      findMoves: (rest) => movesOf(removal, rest),
+    });
   } finally {
     if (!signal.aborted) await store.write(inventory, services.now().getTime());
   }

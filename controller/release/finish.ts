@@ -28,7 +28,8 @@ export async function finish(run: ReleaseRun, read: Release, found: Found): Prom
   services.notifier.send(stored.release, news);
   services.notifier.sendCommits(stored.release, status.commits);
   if (stored.release !== read) announce(services, read, status, found.stoppedAt);
-  if (status.lastSuccessful?.renderRef !== read.status?.lastSuccessful?.renderRef)
+  const hasFewer = (status.inventory?.entries ?? 0) < (read.status?.inventory?.entries ?? 0);
+  if (hasFewer || status.lastSuccessful?.renderRef !== read.status?.lastSuccessful?.renderRef)
     services.heirs.wakeFor(read);
   services.metrics.drifted(storeKey(read), found.drifted ?? 0);
   await collectRenders(run, status);

@@ -10,7 +10,13 @@ import { freeClaims, ordersOfMounted } from '../../apply/heldClaims.ts';
 import { awaitChange, awaitGone, blockers } from '../../apply/gone.ts';
 import { entryKey, type Inventory } from '../../apply/inventory.ts';
 import type { Deletable } from '../../apply/liveObjects.ts';
-import { type DeletionStage, isRelease, mayHoldData, planDeletion } from '../../engine/plan/deletion.ts';
+import {
+  type DeletionStage,
+  isRelease,
+  mayHoldData,
+  namespacesInUse,
+  planDeletion,
+} from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
 import { isConflict, unlessGone } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
@@ -42,9 +48,19 @@ export interface DeletionOptions {
   manifests?: DeletionScope['manifests'];
   /** Objects that a later prune deletes. */
   later?: ReadonlySet<InventoryEntry>;
-  /** Releases that have not asked for objects yet but will, by the UIDs of these. */
-  heirs?: ReadonlyMap<string, string>;
+  heirs?: Moves['heirs'];
+  /** Finds more heirs, and what has to stay for now. */
+  findMoves?: (entries: readonly InventoryEntry[]) => Promise<Moves>;
 }
+
+export interface Moves {
+  /** Releases that have not asked for objects yet but will, by the UIDs of these. */
+  heirs: ReadonlyMap<string, string>;
+  /** The data that stays in the inventory, since it is not known whether one will. */
+  undecided: readonly InventoryEntry[];
+}
+
+export const NO_MOVES: Moves = { heirs: new Map(), undecided: [] };
 
 /** What blocks a deletion. */
 export interface Obstacle {
@@ -75,7 +91,28 @@ export async function deleteObjects(
   run: DeletionRun,
   options: DeletionOptions,
 ): Promise<Obstacle | undefined> {
-  return await new Deletion(run, options).run();
+  const { services, release, stored, signal } = run;
+  // What is known to stay needs no wait for the neighbours. After that wait, more is known.
+  const known = await withMoves(options);
+  const deletion = new Deletion(run, known);
+  if (!deletion.hasData) return await deletion.run();
+  const message = await services.neighbours.objection(
+    { ...stored.release, metadata: release.metadata },
+    signal,
+  );
+  if (message !== undefined) return { message, resume: 'event', isWaiting: true };
+  return await new Deletion(run, await withMoves(known)).run();
+}
+
+async function withMoves(options: DeletionOptions): Promise<DeletionOptions> {
+  const { entries, heirs = [], findMoves } = options;
+  const moves = (await findMoves?.(entries)) ?? NO_MOVES;
+  const held = new Set(moves.undecided);
+  return {
+    ...options,
+    entries: entries.filter((entry) => !held.has(entry)),
+    heirs: new Map([...heirs, ...moves.heirs]),
+  };
 }
 
 class Deletion {
@@ -95,18 +132,14 @@ class Deletion {
     this.#kept = inventory.entries().filter((entry) => !leaving.has(keyString(entry)));
   }
 
+  get hasData(): boolean {
+    const inUse = namespacesInUse(this.#options.entries, this.#kept);
+    return this.#options.entries.some((entry) => mayHoldData(entry) && !inUse.includes(entry));
+  }
+
   async run(): Promise<Obstacle | undefined> {
-    const { services, release, stored, signal } = this.#run;
-    const raised = await ordersOfMounted(services.target, this.#options.entries);
+    const raised = await ordersOfMounted(this.#run.services.target, this.#options.entries);
     const waves = planDeletion(this.#options.entries, this.#kept.map(entryKey), raised);
-    const leaving = waves.flatMap(({ stages }) => stages).flatMap(({ entries }) => entries);
-    if (leaving.some(mayHoldData)) {
-      const message = await services.neighbours.objection(
-        { ...stored.release, metadata: release.metadata },
-        signal,
-      );
-      if (message !== undefined) return { message, resume: 'event', isWaiting: true };
-    }
     for (const wave of waves) {
       for (const stage of wave.stages) {
         let obstacle = await this.#deleteStage(stage);

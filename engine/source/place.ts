@@ -15,16 +15,25 @@ export function hasAddress(source: Source): boolean {
 export function followedBy({ git, chart, oci, http }: Source, revision: string): string {
   if (git !== undefined) {
     const { url, tag, semver, commit, branch = 'HEAD' } = git;
-    const { protocol, host = '', hostname = '', pathname = url } = parseGitUrl(url) ?? {};
-    const server = (protocol === 'ssh:' ? hostname : host).toLowerCase();
     const name = branch === 'HEAD' ? /^(.*?)@sha\d+:/.exec(revision)?.[1] : branch;
     const ref = (tag ?? semver ?? commit) === undefined ? { name } : { tag, semver, commit };
-    return JSON.stringify([server + pathname.replace(/(?:\.git)?\/*$/, ''), ref]);
+    return JSON.stringify([repositoryOf(url), ref]);
   }
   // A web server may send each login something else.
   if (http !== undefined) return canonicalJson(http);
   const { url = '', ...rest } = { ...chart, ...oci };
   return canonicalJson([url.replace(/\/+$/, ''), omit(rest, 'secretRef', 'insecure')]);
+}
+
+function repositoryOf(url: string): string {
+  const { protocol, host = '', hostname = '', pathname = url } = parseGitUrl(url) ?? {};
+  return (protocol === 'ssh:' ? hostname : host).toLowerCase() + pathname.replace(/(?:\.git)?\/*$/, '');
+}
+
+/** The repository, artifact or object in which one change can reach several Releases of a namespace. */
+export function originOf({ git, oci, http, flux, configMap, secret }: Source): string | undefined {
+  if (git !== undefined) return repositoryOf(git.url);
+  return (oci ?? http)?.url ?? (flux ?? configMap)?.name ?? secret?.names[0];
 }
 
 /** Whether the revisions of a source are given to it outside of the cluster, as commits and tags are. */

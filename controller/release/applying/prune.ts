@@ -11,6 +11,7 @@ import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
 import { waitForChildren } from './children.ts';
+import { movesToSilent } from './moves.ts';
 import { movesInSet } from './siblings.ts';
 
 /** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
@@ -56,6 +57,12 @@ export async function prune(
     inventory,
     entries: entries.filter((entry) => !held.has(entry)),
     heirs,
+    findMoves: (rest) =>
+      movesToSilent(
+        run,
+        rest.filter((entry) => due.has(entry) && !heirs.has(entry.uid ?? '')),
+        current.revision,
+      ),
     manifests: objectsOfPlan(plan).map(({ object }) => object),
     later: needed,
     waitMs: WAIT_MS,
