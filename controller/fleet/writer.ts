@@ -7,6 +7,7 @@ import { deleteStuckPods, notReplacedText } from '../../apply/pods.ts';
 import type { Member } from '../../engine/fleet/members/member.ts';
 import type { Write } from '../../engine/fleet/state/situation.ts';
 import type { Revisions } from '../../engine/sets/members.ts';
+import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
@@ -45,16 +46,16 @@ export interface Refusal {
 }
 
 /**
- * Makes the writes of a tick in their order; members are written together.
+ * Makes the writes of a tick in their order; members are written together, unless they wait for each other.
  * @returns the members whose update was refused, which does not keep others from theirs
  * @throws ApiError 409 if an object has changed since the tick read it
  */
 export async function makeWrites(writes: readonly Write[], options: WriterOptions): Promise<Refusal[]> {
   const refusals: Refusal[] = [];
   const limit = pLimit(AT_ONCE);
-  await limit.map(
-    writes.filter((write) => write.do === 'updateMember'),
-    async ({ member, change }) => {
+  const updates = writes.filter((write) => write.do === 'updateMember');
+  for (const step of inWriteOrder(updates, ({ member }) => options.source.get(member.key)))
+    await limit.map(step, async ({ member, change }) => {
       try {
         const message = await updateMember(member, change, options);
         if (message !== undefined) refusals.push({ member: member.key, message });
@@ -63,8 +64,7 @@ export async function makeWrites(writes: readonly Write[], options: WriterOption
         const advice = isForbidden(error) ? ` – ${adviceOnRights(error)}` : '';
         refusals.push({ member: member.key, message: error.message + advice });
       }
-    },
-  );
+    });
   await limit.map(
     writes.filter((write) => write.do === 'replacePods'),
     ({ member }) => replacePods(member, options),

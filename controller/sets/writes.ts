@@ -5,6 +5,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { SetDecision, SetSituation } from '../../engine/sets/decide.ts';
 import { digestOf, jsonPatchTo, written } from '../../engine/revisions/revision.ts';
+import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { adviceOnRights, UnknownUser } from '../../kube/refusal.ts';
 import {
@@ -75,8 +76,10 @@ export class SetWriter {
         client.delete(RESOURCES[object.kind], { namespace, name }, options).catch(unlessGone),
       );
     };
-    const results = await pMap(releases, (release) => put(release, jsonPatchTo(release)), { concurrency });
-    if (results.includes(false)) return;
+    for (const step of inWriteOrder(releases, (release) => release)) {
+      const results = await pMap(step, (release) => put(release, jsonPatchTo(release)), { concurrency });
+      if (results.includes(false)) return;
+    }
     if (typeof fleet === 'object') await put(fleet, fleetPatch(fleet));
     else if (fleet === 'delete' && live !== undefined) await remove(live);
     await pMap(pruning.deletions, remove, { concurrency });

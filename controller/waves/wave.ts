@@ -14,6 +14,7 @@ import {
   type PlannedWave,
 } from '../../engine/plan/plan.ts';
 import { awaitedBy, gateOf, isStaged, nameUnhealthy } from '../../engine/waves/gate.ts';
+import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { within } from '../../runtime/time/clock.ts';
 import { applyFailure } from '../base/haltOf.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
@@ -100,7 +101,11 @@ export class WaveApplier {
     if (!isGated) this.#followUp(instancesOf(wave), stages.promise);
     try {
       for (const stage of wave.stages.filter(({ name }) => isGated || name !== 'Instances')) {
-        await this.#applyStage(isGated ? await this.#admitted(stage, wave) : stage.objects);
+        const admitted = isGated ? await this.#admitted(stage, wave) : stage.objects;
+        for (const step of inWriteOrder(admitted, ({ object }) => object)) {
+          await this.#applyStage(step);
+          if (this.#isBlocked(wave)) break;
+        }
         if (this.#isBlocked(wave)) break;
       }
       stages.resolve(undefined);

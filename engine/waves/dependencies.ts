@@ -1,9 +1,8 @@
 import type { SyncStrategy } from '../../api/annotations.ts';
 import { formatDuration } from '../../api/duration.ts';
-import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
-import { placeOf, standingOf } from './clusterWave.ts';
+import { standingOf } from './clusterWave.ts';
 import { hasAddress } from '../source/place.ts';
 import { limitOf } from './gate.ts';
 import { comparable, type Inputs, lagsBehind, inputStandingOf } from './inputs.ts';
@@ -73,20 +72,6 @@ export function judgeDependencies(
     is: 'failed',
     message: `a new render has waited more than ${formatDuration(limitMs)} for ${chains}`,
   };
-}
-
-/** The order in which to write Releases: one that is written before those that it waits for would pass by their old status. */
-export function awaitedFirst<T extends { release: Release }>(all: readonly T[]): T[] {
-  const byKey = new Map(all.map((one) => [storeKey(one.release), one]));
-  const [seen, ordered] = [new Set<T>(), new Set<T>()];
-  const visit = (one: T | undefined): void => {
-    if (one === undefined || seen.has(one)) return;
-    seen.add(one);
-    for (const { key } of dependenciesOf(one.release)) visit(byKey.get(key));
-    ordered.add(one);
-  };
-  all.toSorted((a, b) => placeOf(a.release).wave - placeOf(b.release).wave).forEach(visit);
-  return [...ordered];
 }
 
 /** Whether the dependencies of a Release can be the reason why it does not pass. */

@@ -4,7 +4,7 @@ import { NAME_PATTERN } from '../../api/limits.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { awaitedFirst } from '../../engine/waves/dependencies.ts';
+import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { findLive } from '../../kube/find.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, isForbidden, unless } from '../../kube/transport/errors.ts';
@@ -33,7 +33,8 @@ export const apply = async (call: Invocation): Promise<number> => {
   let ended: SyncView[] = [];
   const code = await Driver.use(call, async (driver) => {
     void driver.readAhead();
-    const wanted = awaitedFirst(await wantedAll(call, driver, await readNamed(call)));
+    const named = await wantedAll(call, driver, await readNamed(call));
+    const wanted = inWriteOrder(named, ({ release }) => release).flat();
     if (flags.dryRun) return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
     const releases = wanted.map(({ release }) => release);
     const [, checked, missing] = await inOrder([

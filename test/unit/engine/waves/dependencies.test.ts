@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
-import { awaitedFirst, judgeDependencies } from '../../../../engine/waves/dependencies.ts';
+import { judgeDependencies } from '../../../../engine/waves/dependencies.ts';
 import { comparable, sourceInputs } from '../../../../engine/waves/inputs.ts';
 
 const release = (name: string, rest: object) =>
@@ -118,27 +118,4 @@ test.each([
       0,
     )?.is;
   expect([judge('a'), judge('b')]).toEqual([undefined, waits ? 'waiting' : undefined]);
-});
-
-test('Releases are written after those that they wait for, and a cycle loses none', () => {
-  const needs = (...names: string[]) => ({ dependsOn: names.map((name) => ({ name })) });
-  const policies = {
-    late: { waveStrategy: { wave: 1 } },
-    app: needs('db', 'outside'),
-    db: needs('dns'),
-    dns: {},
-    a: needs('b'),
-    b: needs('a'),
-  };
-  const all = Object.entries(policies).map(([name, syncPolicy]) => ({
-    release: release(name, { spec: { source: {}, syncPolicy } }),
-  }));
-  expect(awaitedFirst(all).map((one) => one.release.metadata.name)).toEqual([
-    'dns',
-    'db',
-    'app',
-    'b',
-    'a',
-    'late',
-  ]);
 });

@@ -1,0 +1,60 @@
+import { API_VERSION } from '../../api/group.ts';
+import { DEFAULTS } from '../../api/limits.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
+import { textAt, valueAt } from '../objects/pointer.ts';
+
+/** Limits the work for a long chain, whose rest is written together. */
+const MAX_STEPS = 128;
+
+interface Place {
+  key: string;
+  cluster: string;
+  wave: number;
+  dependsOn: string[];
+}
+
+/**
+ * Divides objects into steps that are written one after the other. A Release that is written before those that it waits for would pass
+ * by their old status (docs/reference/waves.md, "Dependencies"). Other objects are in the first step.
+ */
+export function inWriteOrder<T>(all: readonly T[], objectOf: (one: T) => KubeObject | undefined): T[][] {
+  const steps: T[][] = [];
+  let rest = all.map((one) => ({ one, place: placeIn(objectOf(one)) }));
+  while (steps.length < MAX_STEPS) {
+    const due = dueAmong(rest.flatMap(({ place }) => place ?? []));
+    const { now = [], later } = Object.groupBy(rest, ({ place }) =>
+      place && !due.has(place) ? 'later' : 'now',
+    );
+    if (later === undefined) break;
+    steps.push(now.map(({ one }) => one));
+    rest = later;
+  }
+  return [...steps, rest.map(({ one }) => one)];
+}
+
+function dueAmong(places: readonly Place[]): Set<Place> {
+  const keys = new Set(places.map(({ key }) => key));
+  const lowest = new Map<string, number>();
+  for (const { cluster, wave } of places) lowest.set(cluster, Math.min(wave, lowest.get(cluster) ?? wave));
+  const first = places.filter(({ cluster, wave }) => wave === lowest.get(cluster));
+  const free = first.filter(({ dependsOn }) => !dependsOn.some((key) => keys.has(key)));
+  // Releases that wait for each other report that themselves.
+  return new Set(free.length > 0 ? free : first);
+}
+
+/** No API server has validated the object yet. */
+function placeIn(object: KubeObject | undefined): Place | undefined {
+  if (object?.kind !== 'Release' || object.apiVersion !== API_VERSION) return undefined;
+  const { namespace = '' } = object.metadata;
+  const wave = valueAt(object, '/spec/syncPolicy/waveStrategy/wave');
+  return {
+    key: storeKey(object),
+    cluster: `${namespace}/${textAt(object, '/spec/clusterRef/name') ?? ''}`,
+    wave: typeof wave === 'number' ? wave : DEFAULTS.clusterWave,
+    dependsOn: [valueAt(object, '/spec/syncPolicy/dependsOn') ?? []]
+      .flat()
+      .map((one) =>
+        storeKey({ namespace: textAt(one, '/namespace') ?? namespace, name: textAt(one, '/name') ?? '' }),
+      ),
+  };
+}
