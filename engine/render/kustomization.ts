@@ -24,6 +24,9 @@ export function parseKustomization(text: string, where: string): Kustomization {
 /** Lists whose entries configure plugins, which name further files. */
 export const PLUGIN_LISTS: ReadonlySet<string> = new Set(['generators', 'transformers', 'validators']);
 
+/** Fields of the built-in plugins that name files. */
+export const PLUGIN_FILES = /^(?:paths?|files|envs?|targetfilepath)$/;
+
 /** All other fields name only files. */
 export const FOLDER_LISTS: ReadonlySet<string> = new Set([
   'resources',
@@ -68,15 +71,10 @@ export function withReferences(
     if (LISTS.has(field)) return mapEach(value, one);
     const inner = Object.hasOwn(HOLDERS, field) ? HOLDERS[field] : undefined;
     if (inner === undefined) return value;
-    // In `files`, a key can come before the path.
-    const keyed = (text: unknown): unknown => {
-      const [, key = '', path = text] = (typeof text === 'string' && /^([^=]*=)(.*)$/s.exec(text)) || [];
-      return key === '' ? one(text) : key + String(one(path));
-    };
     return mapEach(value, (holder) =>
       isMap(holder)
         ? mapFields(holder, (name, named) =>
-            inner.includes(name) ? mapEach(named, name === 'files' ? keyed : one) : named,
+            inner.includes(name) ? mapEach(named, name === 'files' ? afterKey(one) : one) : named,
           )
         : holder,
     );
@@ -115,6 +113,28 @@ export function folded(name: string): string {
 
 export function isInline(text: string): boolean {
   return text.includes('\n') || text.startsWith('{');
+}
+
+/** The configuration of a built-in plugin with other names for its files, which start at the kustomization that lists it. */
+export function withPluginReferences(
+  plugin: Kustomization,
+  replace: (reference: Reference) => string,
+): Kustomization {
+  const field = folded(textAt(plugin, '/kind') ?? '');
+  const one = (text: unknown): unknown =>
+    typeof text === 'string' && !isInline(text) ? replace({ field, text }) : text;
+  return mapFields(plugin, (name, value) => {
+    if (name === 'replacements') return withReferences({ replacements: value }, replace)['replacements'];
+    return PLUGIN_FILES.test(name) ? mapEach(value, name === 'files' ? afterKey(one) : one) : value;
+  });
+}
+
+/** In `files`, a key can come before the path. */
+function afterKey(replace: (path: unknown) => unknown): (text: unknown) => unknown {
+  return (text) => {
+    const [, key = '', path = text] = (typeof text === 'string' && /^([^=]*=)(.*)$/s.exec(text)) || [];
+    return key === '' ? replace(text) : key + String(replace(path));
+  };
 }
 
 function mapEach(value: unknown, map: (entry: unknown) => unknown): unknown {

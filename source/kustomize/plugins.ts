@@ -1,16 +1,14 @@
 import type { Problems } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
-import { folded } from '../../engine/render/kustomization.ts';
+import { folded, PLUGIN_FILES } from '../../engine/render/kustomization.ts';
 import { parseYaml } from '../../engine/yaml/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
-/** Fields of the built-in plugins that name files. */
-const FILE_FIELDS = /^(?:paths?|files|envs?|targetfilepath)$/;
 /** Also with a key before it, as in `files` of a generator. */
 const REMOTE = /^(?:[^=\n]*=)?[a-z][a-z0-9+.-]*:\/\//i;
 
-/** The configuration of a plugin is not rewritten, so what it names cannot be fetched. @throws RenderError if it is no YAML */
+/** What the configuration of a plugin names is not fetched. @throws RenderError if it is no YAML */
 export function refuseUrls({ path, text }: TextFile, problems: Problems): void {
   const search = (value: unknown, isFile: boolean): void => {
     if (typeof value === 'string' && isFile && REMOTE.test(value))
@@ -21,7 +19,7 @@ export function refuseUrls({ path, text }: TextFile, problems: Problems): void {
       });
     if (Array.isArray(value)) for (const entry of value) search(entry, isFile);
     if (isMap(value))
-      for (const [field, entry] of Object.entries(value)) search(entry, FILE_FIELDS.test(folded(field)));
+      for (const [field, entry] of Object.entries(value)) search(entry, PLUGIN_FILES.test(folded(field)));
   };
   for (const { value } of parseYaml(text, path)) search(value, false);
 }

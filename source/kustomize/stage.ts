@@ -26,6 +26,7 @@ import { isSelected, maySelect } from '../../engine/source/selection.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import { overriddenKustomize } from '../../engine/render/argoSettings.ts';
 import { ignoredInSource } from '../read/ignored.ts';
+import { type PluginStaging, withFilesOfPlugins } from './pluginFiles.ts';
 import { refuseUrls } from './plugins.ts';
 import { unfetched } from './unfetched.ts';
 import { relativePath, withFoldersAbove } from '../../engine/source/paths.ts';
@@ -77,7 +78,7 @@ export class Stage {
   readonly missing: RemoteBase[] = [];
   /** The paths of the source that are used. */
   readonly ownPaths = new Set<string>();
-  /** As they are staged; without variables that are left to replace. */
+  /** As they are staged, with rewritten plugins; without variables that are left to replace. */
   readonly kustomizations: SourceFile[] = [];
   /** The staged folders that make configurations of plugins, with their names in messages; each after those that it uses. */
   readonly pluginFolders = new Map<string, string>();
@@ -165,10 +166,10 @@ export class Stage {
         what: 'kustomize does not run helm here (helmCharts)',
         remedy: 'use a Release with content.type: helm, and mutations in place of patches',
       });
+    const visit = { origin, folder, where, above: [...above, name] };
     const references = referencesOf(kustomization);
     const replaced: string[] = [];
-    for (const reference of references)
-      replaced.push(await this.#follow(reference, { origin, folder, where, above: [...above, name] }));
+    for (const reference of references) replaced.push(await this.#follow(reference, visit));
     const verbatim = verbatimFilesOf(kustomization);
     for (const [index, { text }] of references.entries())
       if (verbatim.includes(text)) this.#verbatim.add(posix.join(origin.root, folder, replaced[index] ?? ''));
@@ -180,10 +181,27 @@ export class Stage {
       for (const path of origin.tree.below(folder, NONE_IS_READ))
         this.#want(origin, path, posix.join(origin.root, path), '');
     const isSame = !found.isChanged && references.every(({ text }, index) => text === replaced[index]);
-    const content = isSame
-      ? file.content
-      : jsonAsYaml(withReferences(kustomization, () => replaced.shift() ?? ''));
+    const renamed = withReferences(kustomization, () => replaced.shift() ?? '');
+    const final = await withFilesOfPlugins(renamed, this.#stagingFor(visit));
+    const content = isSame && final === renamed ? file.content : jsonAsYaml(final);
     this.kustomizations.push({ path: posix.join(origin.root, file.path), content });
+  }
+
+  #stagingFor(visit: Visit): PluginStaging {
+    const { origin, folder } = visit;
+    return {
+      follow: (reference) => this.#follow(reference, visit),
+      read: async (name) => {
+        const wanted = this.#wanted.get(origin)?.get(posix.join(origin.root, folder, name));
+        const [file] = wanted === undefined ? [] : await origin.tree.read([wanted.path]);
+        return file && textOf(this.#input.prepare(file));
+      },
+      write: (content) => {
+        const name = `${COPIES}/${(this.#copies += 1)}/plugin.yaml`;
+        this.kustomizations.push({ path: posix.join(origin.root, folder, name), content });
+        return name;
+      },
+    };
   }
 
   #checkInline(text: string, where: string): void {
