@@ -11,11 +11,14 @@ import { ignoredGates } from '../waves/waits.ts';
 import { waitsForHealth } from '../hooks/sync.ts';
 import { isOver, summaryOf } from '../summary/standing.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
-import { conditionOf, type Observation, withCondition } from './conditions.ts';
+import { conditionOf, driftIn, type Observation, withCondition } from './conditions.ts';
 import type { Progress } from './progress.ts';
 import { newTypesNote } from './chartStatus.ts';
 import { strandedLines } from './stranded.ts';
 import { rollsBack } from '../rollout/rollout.ts';
+
+/** Lists show only this line of the message. */
+const HAS_DRIFTED = 'Objects have drifted, which a sync request corrects.';
 
 /**
  * The conditions after a reconcile. Ready follows from the others, unless the reconcile stopped early or continues.
@@ -146,7 +149,8 @@ function readyObservation(
     });
   }
   // An earlier render replaces one that failed: clients that wait for the new one must not see a success.
-  return observationOf(applied, applied.reason === 'RolledBack' ? { status: 'False' } : {});
+  if (applied.reason === 'RolledBack') return observationOf(applied, { status: 'False' });
+  return observationOf(applied, driftIn(conditions) === undefined ? {} : { summary: HAS_DRIFTED });
 }
 
 function waitingHook({ hooks = [] }: ReleaseStatus): string {

@@ -158,11 +158,13 @@ describe('In manual mode, drift', () => {
     expect(readyMessage(reported)).toMatch(
       /^Drifted: ConfigMap web in \S+ \(changed by somebody\) – a sync request corrects this\n1 object in 1 wave applied$/,
     );
+    expect(condition(reported, 'Ready')?.message).toMatch(/^Objects have drifted/);
     await releases.event('Warning', 'Drifted', 'ConfigMap web in');
     await expect.poll(metric).toBe('1');
     expect(await colorOf()).toBe('red');
     await releases.requestSyncAndWait('fix');
     const fixed = await releases.until((release) => !isDrifted(release));
+    expect(condition(fixed, 'Ready')?.message).not.toContain('drifted');
     expect(readyMessage(fixed)).toBe('1 object in 1 wave applied');
     expect(await colorOf()).toBe('green');
     await expect.poll(metric).toBe('0');
