@@ -76,7 +76,7 @@ const git = object(
     }),
     branch: optional(
       string(
-        'The branch to follow, or else the tag or full ref of that name. `HEAD`, or no version at all, is the default branch.',
+        'The branch to follow, or else the tag, full ref or abbreviated commit of that name. `HEAD`, or no version at all, is the default branch.',
         255,
         {
           minLength: 1,

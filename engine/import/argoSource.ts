@@ -137,12 +137,6 @@ export function sourceOf(source: Fields): Source {
       },
     };
   if (COMMIT.test(revision)) return { git: { url, commit: revision } };
-  if (/^[\da-f]{7,39}$/.test(revision))
-    source.report(
-      'edit',
-      'targetRevision',
-      'if this is a commit, write all of its id into source.git.commit',
-    );
   if (isRange && /^[\w.-]+$/.test(revision))
     source.report(
       'note',

@@ -13,3 +13,6 @@ export function hasCredentials(address: string): boolean {
     password !== '' || (username !== '' && protocol !== 'ssh:' && !pathname.split('/').includes(username))
   );
 }
+
+/** The start of the id of a commit, as `git log --oneline` prints it. A branch or tag can have such a name too. */
+export const SHORT_COMMIT = /^[\da-f]{7,39}$/;

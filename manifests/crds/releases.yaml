@@ -234,7 +234,7 @@ spec:
                           maxLength: 2048
                         branch:
                           type: string
-                          description: The branch to follow, or else the tag or full ref of that name. `HEAD`, or no version at all, is the default branch.
+                          description: The branch to follow, or else the tag, full ref or abbreviated commit of that name. `HEAD`, or no version at all, is the default branch.
                           minLength: 1
                           maxLength: 255
                         tag:
@@ -593,7 +593,7 @@ spec:
                                   maxLength: 2048
                                 branch:
                                   type: string
-                                  description: The branch to follow, or else the tag or full ref of that name. `HEAD`, or no version at all, is the default branch.
+                                  description: The branch to follow, or else the tag, full ref or abbreviated commit of that name. `HEAD`, or no version at all, is the default branch.
                                   minLength: 1
                                   maxLength: 255
                                 tag:

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { SHORT_COMMIT } from '../../engine/source/gitUrl.ts';
 import type { Content, Release, Source } from '../../api/release.ts';
 import { defined } from '../../engine/objects/value.ts';
 import { isKustomizationFile } from '../../engine/render/kustomization.ts';
@@ -92,9 +93,11 @@ function withVersionSplit({ chart, version }: Flags): ChartAddress {
 
 function refOf(
   version: string | undefined,
-): { commit: string } | { semver: string } | { tag: string } | undefined {
+): { commit: string } | { branch: string } | { semver: string } | { tag: string } | undefined {
   if (version === undefined) return undefined;
   if (/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(version)) return { commit: version };
+  // This field also finds a tag of that name.
+  if (SHORT_COMMIT.test(version)) return { branch: version };
   return /[*<>=^~ |]|\.x\b/i.test(version) ? { semver: version } : { tag: version };
 }
 

@@ -11,7 +11,7 @@ import { tlsRemedy } from './refusals.ts';
 import { sshVariables } from './ssh.ts';
 import { Tunnel } from '../../runtime/web/tunnel.ts';
 import { trustedCertificates } from '../../runtime/web/trust.ts';
-import { parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { parseGitUrl, SHORT_COMMIT } from '../../engine/source/gitUrl.ts';
 import { appLogin } from './githubApp.ts';
 import { LIST_MODULES, submodulesIn, withUrls } from './gitModules.ts';
 import type { Submodule } from '../../engine/source/files.ts';
@@ -144,16 +144,33 @@ class GitFetch {
     if (name !== undefined && id !== undefined) return { name, ref, commit: id };
     // Git also takes `tags/v1` and `pull/1/head`.
     if (full.includes('/') && !full.startsWith('refs/')) return await this.#target(env, 'refs/');
+    if (branch !== undefined && SHORT_COMMIT.test(branch)) return await this.#abbreviated(branch, env);
     const wanted =
       semver === undefined
         ? branch === undefined
           ? `tag ${name}`
           : `branch ${name}`
         : `tag in the range ${semver}`;
-    const advice = /^[\da-f]{7,39}$/.test(name ?? '')
-      ? `if that is a commit, name it in full, as \`git rev-parse ${name ?? ''}\` prints it`
-      : 'correct spec.source.git, or push it';
-    throw new SourceError(`${url} has no ${wanted}: ${advice}`);
+    throw new SourceError(`${url} has no ${wanted}: correct spec.source.git, or push it`);
+  }
+
+  /** No server completes an id, so the history is fetched once, without files if the server can leave them out. */
+  async #abbreviated(name: string, env: Record<string, string>): Promise<Target> {
+    const { url } = this.#source;
+    const known = this.#options.last?.revision.split(':').at(-1);
+    if (known?.startsWith(name) === true) return { name, ref: known, commit: known };
+    await this.#git(['clone', '--quiet', '--bare', '--filter=tree:0', '--', url, 'history'], env);
+    const commits = (await this.#git(['--git-dir=history', 'rev-list', '--all'], env)).split('\n');
+    const [commit, other] = commits.filter((id) => id.startsWith(name));
+    if (commit === undefined)
+      throw new SourceError(
+        `${url} has no branch, tag or commit ${name}: correct spec.source.git, or push it`,
+      );
+    if (other !== undefined)
+      throw new SourceError(
+        `${url} has several commits ${name}, such as ${commit} and ${other}: name one in full`,
+      );
+    return { name, ref: commit, commit };
   }
 
   async #defaultBranch(env: Record<string, string>): Promise<Target> {

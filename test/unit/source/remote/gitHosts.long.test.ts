@@ -54,6 +54,35 @@ test('A repository with SHA-256 ids is fetched, by its branch and by a commit', 
   expect(await fetch({ commit })).toEqual({ revision: `sha256:${commit}`, files: FILES });
 });
 
+test.each([
+  ['sha1', true],
+  ['sha1', false],
+  ['sha256', true],
+])('An abbreviated %s commit is completed once (the server filters: %s)', async (format, filters) => {
+  const repository = await Repository.create(`--object-format=${format}`);
+  await repository.git('config', 'uploadpack.allowFilter', String(filters));
+  const commit = await repository.commit(FILES);
+  const later = await repository.commit({ 'app.yaml': 'kind: Secret' });
+  const ca = await testAuthority();
+  const server = await GitServer.start(repository.root, { ca, login: 'ana:token' });
+  const secret = secretWith({ 'ca.crt': ca.pem, username: 'ana', password: 'token' });
+  const at = (version: object) => gitRemote({ url: `${server.url}/shop.git/.git`, ...version }, secret);
+  const branch = commit.slice(0, 7);
+
+  expect(await fetched(at({ branch }))).toEqual({ revision: `${branch}@${format}:${commit}`, files: FILES });
+  await expect(fetched(at({ branch: '0'.repeat(12) }))).rejects.toThrow('has no branch, tag or commit');
+  await expect(fetched(at({ tag: branch }))).rejects.toThrow('has no tag');
+
+  const last = await at({ branch }).fetch(await fetchOptions());
+  const before = server.received.length;
+  expect(await at({ branch }).fetch({ ...(await fetchOptions()), last })).toBe(last);
+  // Those of ls-remote.
+  expect(server.received.slice(before)).toHaveLength(2);
+
+  await repository.git('tag', branch);
+  expect((await fetched(at({ branch }))).revision).toBe(`${branch}@${format}:${later}`);
+});
+
 test('A user in a URL is accepted if it is no secret; otherwise the error has the URL without it', async () => {
   const check = (url: string) =>
     secretOf({ url }, { client: {} as unknown as KubeClient, namespace: 'shop' });
