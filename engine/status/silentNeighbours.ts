@@ -35,12 +35,16 @@ export function silentNeighboursOf(
       other.spec.clusterRef?.name === release.spec.clusterRef?.name &&
       (isHeld(other) || BEFORE_OBJECTS.has(other.status?.lastAttempted?.failure?.stage)),
   );
-  const origin = originOf(release.spec.source);
-  const near = silent.filter(({ spec }) => origin !== undefined && originOf(spec.source) === origin);
+  const origins = originsOf(release);
+  const near = silent.filter((other) => originsOf(other).some((origin) => origins.includes(origin)));
   const suspected = near.filter((other) => !readsSameFiles(other, release));
   const far = silent.filter(({ spec }) => spec.source.inline !== undefined || leaving.some(isStorage));
   const held = [...new Set([...suspected, ...near, ...far])].filter(isHeld).slice(0, MAX_RENDERED);
   return { held, suspected };
+}
+
+function originsOf({ spec: { source, content } }: Release): string[] {
+  return [source, content?.helm?.valuesSource].flatMap((one) => (one && originOf(one)) ?? []);
 }
 
 /** The status also knows of a paused Cluster. */
@@ -56,6 +60,7 @@ function readsSameFiles(one: Release, other: Release): boolean {
     content?.path,
     content?.include,
     content?.exclude,
+    content?.helm?.valuesFiles,
   ];
   return sameJson(filesOf(one), filesOf(other));
 }

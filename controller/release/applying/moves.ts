@@ -13,10 +13,10 @@ import { othersThan } from '../../observer/heirs.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { type Moves, NO_MOVES } from '../../waves/deleteObjects.ts';
-import { keysAhead } from '../rendering/renderAhead.ts';
+import { type Asking, keysAhead } from '../rendering/renderAhead.ts';
 
-/** Each may wait some seconds for its server. */
-const RENDERED_AT_ONCE = 4;
+/** A Release that is held has dropped its files, so a large repository is fetched again. */
+const AWAITED_MS = 60_000;
 
 /**
  * Finds the data that goes to a Release which cannot ask for it, since it is suspended, pinned or does not render. Only a prune leaves
@@ -35,30 +35,39 @@ export async function movesToSilent(
   const others = othersThan(release, services.heirs.releases.list());
   const { held, suspected } = silentNeighboursOf(release, others, leaving);
   const versionOf = ({ metadata: { uid, generation }, spec }: Release): string | undefined =>
-    hasOwnRevisions(spec.source) ? JSON.stringify([uid, generation, occasion]) : undefined;
-  const { heirs, rendered } = await heirsAmong(run, held, leaving, versionOf);
+    needsServers(spec) ? JSON.stringify([uid, generation, occasion]) : undefined;
+  const { heirs, rendered } = await heirsAmong(run, held, leaving, {
+    versionOf,
+    request: occasion,
+    awaitedMs: AWAITED_MS,
+  });
   if (release.metadata.deletionTimestamp !== undefined) return { heirs, undecided: [] };
   const unknown = suspected.filter((other) => !rendered.has(other));
   const unclaimed = leaving.filter((entry) => isStorage(entry) && !heirs.has(entry.uid ?? ''));
   return { heirs, undecided: unknown.length === 0 ? [] : await keptFor(run, unknown, unclaimed) };
 }
 
-/** Renders other Releases to see which of the objects they want. @param versionOf see `keysAhead` */
+/** What is in the cluster is cheap to read, and may change a moment after the source of this Release. */
+function needsServers({ source, content = {} }: Release['spec']): boolean {
+  return content.remotes !== undefined || [source, content.helm?.valuesSource ?? {}].some(hasOwnRevisions);
+}
+
+/** Renders other Releases to see which of the objects they want. */
 export async function heirsAmong(
   run: ReleaseRun,
   others: Iterable<Release>,
   leaving: readonly InventoryEntry[],
-  versionOf: (other: Release) => string | undefined,
+  asking: Asking,
 ): Promise<{ heirs: Map<string, string>; rendered: Set<Release> }> {
   const heirs = new Map<string, string>();
   const rendered = new Set<Release>();
   const ask = async (other: Release): Promise<void> => {
-    const keys = await keysAhead(run, other, versionOf(other));
+    const keys = await keysAhead(run, other, asking);
     if (keys === undefined) return;
     rendered.add(other);
     for (const entry of leaving) if (keys.has(keyString(entry))) heirs.set(entry.uid ?? '', storeKey(other));
   };
-  await pMap(others, ask, { concurrency: RENDERED_AT_ONCE });
+  await pMap(others, ask, { concurrency: MAX_SIBLINGS });
   return { heirs, rendered };
 }
 

@@ -11,6 +11,9 @@ import type { ReleaseRun } from '../../run/run.ts';
 import { type Moves, NO_MOVES } from '../../waves/deleteObjects.ts';
 import { heirsAmong, keptFor } from './moves.ts';
 
+/** Short, since all members of a wave may wait at once, and their data stays meanwhile. */
+const AWAITED_MS = 5_000;
+
 /** Many versions rename these, which alone is not worth the renders. */
 const RENAMED: ReadonlySet<string> = new Set(['ConfigMap', 'Secret', 'Job']);
 
@@ -23,7 +26,10 @@ export async function movesInSet(run: ReleaseRun, leaving: readonly InventoryEnt
   const { next, present, isComplete } = await siblingsFor(run);
   const asked = new Set([next, present].flatMap((some) => some.slice(0, MAX_SIBLINGS)));
   const awaited = services.heirs.awaitedFrom(release);
-  const { heirs, rendered } = await heirsAmong(run, asked, leaving, digestOf);
+  const { heirs, rendered } = await heirsAmong(run, asked, leaving, {
+    versionOf: digestOf,
+    awaitedMs: AWAITED_MS,
+  });
   const unknown = next.filter((sibling) => !rendered.has(sibling));
   for (const [uid, heir] of awaited) heirs.set(uid, heir);
   if (isComplete && unknown.length === 0) return { heirs, undecided: [] };

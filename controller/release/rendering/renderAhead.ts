@@ -5,7 +5,12 @@ import { asType } from '../../../engine/source/contentType.ts';
 import { haltOf } from '../../base/haltOf.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { renderSource } from './render.ts';
-import { readSourceOf } from './source.ts';
+import { type Reading, readSourceOf } from './source.ts';
+
+export interface Asking extends Reading {
+  /** If it returns a version, an earlier answer for that is used. */
+  versionOf: (other: Release) => string | undefined;
+}
 
 /** Many Releases ask at about the same time, and a prune may take many reconciles. */
 const known = new LRUCache<string, { keys: Set<string> | undefined }>({
@@ -16,25 +21,29 @@ const known = new LRUCache<string, { keys: Set<string> | undefined }>({
 
 /**
  * The keys of the objects in the source of another Release. Renders with the rights of the one that asks, and stores nothing.
- * @param version if given, an earlier answer for it is used
  * @returns undefined if that fails
  */
 export async function keysAhead(
   run: ReleaseRun,
   other: Release,
-  version: string | undefined,
+  asking: Asking,
 ): Promise<Set<string> | undefined> {
-  if (version === undefined) return await renderedKeys(run, other);
+  const version = asking.versionOf(other);
+  if (version === undefined) return await renderedKeys(run, other, asking);
   const id = JSON.stringify([storeKey(other), version, run.release.spec.serviceAccountName]);
-  const found = known.get(id) ?? { keys: await renderedKeys(run, other) };
+  const found = known.get(id) ?? { keys: await renderedKeys(run, other, asking) };
   known.set(id, found, { noUpdateTTL: known.has(id) });
   return found.keys;
 }
 
-async function renderedKeys(run: ReleaseRun, other: Release): Promise<Set<string> | undefined> {
+async function renderedKeys(
+  run: ReleaseRun,
+  other: Release,
+  reading: Reading,
+): Promise<Set<string> | undefined> {
   const { services, release, signal } = run;
   try {
-    const source = await readSourceOf(run, other);
+    const source = await readSourceOf(run, other, reading);
     const ahead = { ...run, release: asType(other, source.type) };
     const { rendered } = await services.renderTurns.take(release.metadata.namespace ?? '', signal, () =>
       renderSource(ahead, source, undefined, { isKept: false }),

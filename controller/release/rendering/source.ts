@@ -44,14 +44,23 @@ export async function readSource(
   return { content, problem };
 }
 
-const AWAITED_MS = 5_000;
+export interface Reading {
+  /** How long a slow fetch is awaited. The next reconcile forgets it. */
+  awaitedMs: number;
+  /** As with a sync request, the servers are asked again for each new one. */
+  request?: string;
+}
 
-/** Reads the sources of another Release once. The next reconcile forgets them, so a slow fetch is awaited for a while. @throws SourceError, Halt */
-export async function readSourceOf(run: ReleaseRun, other: Release): Promise<WholeSource> {
+/** Reads the sources of another Release once. @throws SourceError, Halt */
+export async function readSourceOf(
+  run: ReleaseRun,
+  other: Release,
+  { awaitedMs, request }: Reading,
+): Promise<WholeSource> {
   const { services, release, signal } = run;
   const { namespace = '', name } = other.metadata;
-  const reader = { release: storeKey(release), namespace, maxAgeMs: intervalMs(other), request: undefined };
-  const until = performance.now() + AWAITED_MS;
+  const reader = { release: storeKey(release), namespace, maxAgeMs: intervalMs(other), request };
+  const until = performance.now() + awaitedMs;
   const download: Fetcher['download'] = async (remote, part, lacks) => {
     try {
       return (

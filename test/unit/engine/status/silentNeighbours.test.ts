@@ -21,6 +21,21 @@ test.each<[string, Release, typeof CLAIM, string[]]>([
   ['broken', release({}, failedAt('Render')), CLAIM, ['suspected']],
   ['rejected, so it has asked itself', release({}, failedAt('DryRun')), CLAIM, []],
   ['a broken instance of the same application', release(OWN, failedAt('Render')), CLAIM, []],
+  [
+    'broken, with other values files',
+    release({ content: { path: 'old', helm: { valuesFiles: [{ path: 'b.yaml' }] } } }, failedAt('Render')),
+    CLAIM,
+    ['suspected'],
+  ],
+  [
+    'broken, with its values in the repository',
+    release(
+      { ...ELSEWHERE, content: { helm: { valuesSource: release({}).spec.source } } },
+      failedAt('Render'),
+    ),
+    CLAIM,
+    ['suspected'],
+  ],
   ['a suspended one with the same files', release({ ...OWN, suspend: true }), CLAIM, ['held']],
   ['broken, of another repository', release(ELSEWHERE, failedAt('Source')), CLAIM, []],
   ['of another repository, for storage', release({ ...ELSEWHERE, suspend: true }), CLAIM, ['held']],
