@@ -7,11 +7,11 @@ import { deleteStuckPods, notReplacedText } from '../../apply/pods.ts';
 import type { Member } from '../../engine/fleet/members/member.ts';
 import type { Write } from '../../engine/fleet/state/situation.ts';
 import type { Revisions } from '../../engine/sets/members.ts';
-import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
 import { ApiError, isConflict, isForbidden, isNotFound, unlessGone } from '../../kube/transport/errors.ts';
+import { writeInOrder } from '../base/writeInOrder.ts';
 import { writeStatus } from '../base/own.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { MemberChange } from '../../engine/members/adapter.ts';
@@ -47,25 +47,13 @@ export interface Refusal {
 
 /**
  * Makes the writes of a tick in their order; members are written together, unless they wait for each other.
- * @returns the members whose update was refused, which does not keep others from theirs
+ * @returns the members whose update was refused, which keeps only those that wait for them from theirs
  * @throws ApiError 409 if an object has changed since the tick read it
  */
 export async function makeWrites(writes: readonly Write[], options: WriterOptions): Promise<Refusal[]> {
-  const refusals: Refusal[] = [];
-  const limit = pLimit(AT_ONCE);
   const updates = writes.filter((write) => write.do === 'updateMember');
-  for (const step of inWriteOrder(updates, ({ member }) => options.source.get(member.key)))
-    await limit.map(step, async ({ member, change }) => {
-      try {
-        const message = await updateMember(member, change, options);
-        if (message !== undefined) refusals.push({ member: member.key, message });
-      } catch (error) {
-        if (!(error instanceof ApiError)) throw error;
-        const advice = isForbidden(error) ? ` – ${adviceOnRights(error)}` : '';
-        refusals.push({ member: member.key, message: error.message + advice });
-      }
-    });
-  await limit.map(
+  const refusals = await updateMembers(updates, options);
+  await pLimit(AT_ONCE).map(
     writes.filter((write) => write.do === 'replacePods'),
     ({ member }) => replacePods(member, options),
   );
@@ -74,6 +62,37 @@ export async function makeWrites(writes: readonly Write[], options: WriterOption
     else if ('object' in write) await writeOwn(write, options);
   }
   return refusals;
+}
+
+type Update = Extract<Write, { do: 'updateMember' }>;
+
+async function updateMembers(updates: readonly Update[], options: WriterOptions): Promise<Refusal[]> {
+  const { revisions, source } = options;
+  const refused = new Map<Update, string>();
+  const update = async (one: Update): Promise<void> => {
+    try {
+      const message = await updateMember(one.member, one.change, options);
+      if (message !== undefined) refused.set(one, message);
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      refused.set(one, error.message + (isForbidden(error) ? ` – ${adviceOnRights(error)}` : ''));
+    }
+  };
+  const held = await writeInOrder(
+    updates,
+    ({ member, change }) =>
+      revisions?.get(change.version)?.releases.get(member.name) ?? source.get(member.key),
+    async (step) => {
+      await pLimit(AT_ONCE).map(step, update);
+      return step.filter((one) => refused.has(one));
+    },
+  );
+  for (const one of held)
+    refused.set(
+      one,
+      `Release ${one.member.key} waits for a member whose update was refused – fix that one first`,
+    );
+  return Array.from(refused, ([{ member }, message]) => ({ member: member.key, message }));
 }
 
 async function replacePods({ key }: Member, options: WriterOptions): Promise<void> {

@@ -5,7 +5,6 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { SetDecision, SetSituation } from '../../engine/sets/decide.ts';
 import { digestOf, jsonPatchTo, written } from '../../engine/revisions/revision.ts';
-import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { adviceOnRights, UnknownUser } from '../../kube/refusal.ts';
 import {
@@ -17,6 +16,7 @@ import {
   isRetryable,
   unlessGone,
 } from '../../kube/transport/errors.ts';
+import { writeInOrder } from '../base/writeInOrder.ts';
 import type { OwnWrites } from '../fleet/ownWrites.ts';
 
 const concurrency = 16;
@@ -76,10 +76,15 @@ export class SetWriter {
         client.delete(RESOURCES[object.kind], { namespace, name }, options).catch(unlessGone),
       );
     };
-    for (const step of inWriteOrder(releases, (release) => release)) {
+    const changed = new Set<Release>();
+    const putAll = async (step: Release[]): Promise<Release[]> => {
       const results = await pMap(step, (release) => put(release, jsonPatchTo(release)), { concurrency });
-      if (results.includes(false)) return;
-    }
+      const unwritten = step.filter((_, index) => results[index] === false);
+      for (const release of unwritten) changed.add(release);
+      return unwritten;
+    };
+    await writeInOrder(releases, (release) => release, putAll);
+    if (changed.size > 0) return;
     if (typeof fleet === 'object') await put(fleet, fleetPatch(fleet));
     else if (fleet === 'delete' && live !== undefined) await remove(live);
     await pMap(pruning.deletions, remove, { concurrency });

@@ -6,6 +6,7 @@ import { applyErrorOf } from '../../apply/applyError.ts';
 import { CONCURRENCY, partition } from '../../apply/cluster.ts';
 import { NotServed } from '../../apply/errors.ts';
 import { isDefinition } from '../../engine/objects/types.ts';
+import { isRelease } from '../../engine/plan/deletion.ts';
 import {
   isRoleBinding,
   objectsOfWave,
@@ -15,8 +16,9 @@ import {
 } from '../../engine/plan/plan.ts';
 import { awaitedBy, gateOf, isStaged, nameUnhealthy } from '../../engine/waves/gate.ts';
 import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
-import { within } from '../../runtime/time/clock.ts';
+import { unlessAborted, within } from '../../runtime/time/clock.ts';
 import { applyFailure } from '../base/haltOf.ts';
+import { writeInOrder } from '../base/writeInOrder.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Backends } from './backends.ts';
 import { type GateInput, nextCheckOf } from './gate.ts';
@@ -101,11 +103,7 @@ export class WaveApplier {
     if (!isGated) this.#followUp(instancesOf(wave), stages.promise);
     try {
       for (const stage of wave.stages.filter(({ name }) => isGated || name !== 'Instances')) {
-        const admitted = isGated ? await this.#admitted(stage, wave) : stage.objects;
-        for (const step of inWriteOrder(admitted, ({ object }) => object)) {
-          await this.#applyStage(step);
-          if (this.#isBlocked(wave)) break;
-        }
+        await this.#applyStage(isGated ? await this.#admitted(stage, wave) : stage.objects);
         if (this.#isBlocked(wave)) break;
       }
       stages.resolve(undefined);
@@ -139,11 +137,20 @@ export class WaveApplier {
     this.#definitions.push(served);
     await within(served, HEAD_START_MS);
     const [bindings, rest] = partition(others, ({ key }) => isRoleBinding(key));
-    for (const group of [rest, bindings])
-      await this.#applyAll(
-        group.filter((planned) => !this.objects.keeps(planned)),
-        this.#stageLimit,
-      );
+    await writeInOrder(
+      rest,
+      ({ object }) => object,
+      (step) => this.#applyTogether(step),
+    );
+    await this.#applyTogether(bindings);
+  }
+
+  /** @returns the objects that have failed, unless the render goes back and restores all that it can */
+  async #applyTogether(objects: readonly PlannedObject[]): Promise<PlannedObject[]> {
+    const due = objects.filter((planned) => !this.objects.keeps(planned));
+    await this.#applyAll(due, this.#stageLimit);
+    const failed = new Set(this.objects.errors.map(({ key }) => keyString(key)));
+    return this.#current.purpose === 'Sync' ? due.filter(({ key }) => failed.has(keyString(key))) : [];
   }
 
   /**
@@ -195,7 +202,16 @@ export class WaveApplier {
 
   /** Applies each object as soon as its prerequisites are ready. */
   #followUp(objects: readonly PlannedObject[], stages?: Promise<unknown>): void {
-    for (const planned of objects) this.#followers.push(this.#follow(planned, stages));
+    let before: Promise<unknown> | undefined;
+    for (const step of inWriteOrder(objects, ({ object }) => object)) {
+      const releases: Promise<void>[] = [];
+      for (const planned of step) {
+        const following = this.#follow(planned, stages, before);
+        this.#followers.push(following);
+        if (isRelease(planned.key)) releases.push(following);
+      }
+      before = Promise.all(releases);
+    }
   }
 
   /** Objects of unknown types wait until the gate times out: an operator that was just applied may install their CRDs. */
@@ -223,7 +239,12 @@ export class WaveApplier {
     return this.#gate.startedAt(wave) + (this.#limitMs ?? timeoutMs);
   }
 
-  async #follow(planned: PlannedObject, stages: Promise<unknown> | undefined): Promise<void> {
+  /** @param before the writes of the Releases that it may wait for */
+  async #follow(
+    planned: PlannedObject,
+    stages: Promise<unknown> | undefined,
+    before: Promise<unknown> | undefined,
+  ): Promise<void> {
     const { prerequisites, backends } = this.#waits;
     const until = this.#untilOf(planned);
     const services = this.#gate.wasApplied(planned.key) ? [] : planned.backends;
@@ -234,6 +255,7 @@ export class WaveApplier {
     });
     const either = AbortSignal.any([this.#run.signal, this.#giveUp.signal]);
     try {
+      if (before !== undefined) await unlessAborted(before, either);
       await prerequisites.usable(planned.needs, either);
       const ready = backends.ready(services, either);
       const isReady = await within(ready, Math.max(0, until - this.#gate.now()));

@@ -32,12 +32,31 @@ export function inWriteOrder<T>(all: readonly T[], objectOf: (one: T) => KubeObj
   return [...steps, rest.map(({ one }) => one)];
 }
 
-function dueAmong(places: readonly Place[]): Set<Place> {
+/** Finds the Releases that wait for any of these objects. */
+export function waitingFor(
+  objects: readonly (KubeObject | undefined)[],
+): (object: KubeObject | undefined) => boolean {
+  const { isAbove, depends } = relationsTo(objects.flatMap((object) => placeIn(object) ?? []));
+  return (object) => {
+    const place = placeIn(object);
+    return place !== undefined && (isAbove(place) || depends(place));
+  };
+}
+
+function relationsTo(places: readonly Place[]): Record<'isAbove' | 'depends', (place: Place) => boolean> {
   const keys = new Set(places.map(({ key }) => key));
   const lowest = new Map<string, number>();
   for (const { cluster, wave } of places) lowest.set(cluster, Math.min(wave, lowest.get(cluster) ?? wave));
-  const first = places.filter(({ cluster, wave }) => wave === lowest.get(cluster));
-  const free = first.filter(({ dependsOn }) => !dependsOn.some((key) => keys.has(key)));
+  return {
+    isAbove: ({ cluster, wave }) => wave > (lowest.get(cluster) ?? wave),
+    depends: ({ dependsOn }) => dependsOn.some((key) => keys.has(key)),
+  };
+}
+
+function dueAmong(places: readonly Place[]): Set<Place> {
+  const { isAbove, depends } = relationsTo(places);
+  const first = places.filter((place) => !isAbove(place));
+  const free = first.filter((place) => !depends(place));
   // Releases that wait for each other report that themselves.
   return new Set(free.length > 0 ? free : first);
 }

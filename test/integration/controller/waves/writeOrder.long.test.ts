@@ -31,6 +31,12 @@ const templateOf = ({ name, syncPolicy, inline }: Record<string, unknown>) => ({
   spec: { source: { inline }, healthAssessment: {}, syncPolicy },
 });
 
+const TEMPLATE = templateOf({
+  name: '<< one.name >>',
+  syncPolicy: '<< one.syncPolicy >>',
+  inline: '<< one.inline >>',
+});
+
 async function expectHeld(reason: string, change: () => Promise<unknown>) {
   for (const name of APPS) await releases.ready('Applied', name);
   await change();
@@ -62,11 +68,16 @@ test.each(WAYS)('The Releases of a parent do not overtake each other (%s)', asyn
 
 test.each(WAYS)('The Releases of a set do not overtake each other (%s)', async (reason, syncPolicy) => {
   const generators = (round: string) => [{ as: 'one', list: elementsOf(round, syncPolicy) }];
-  const template = templateOf({
-    name: '<< one.name >>',
-    syncPolicy: '<< one.syncPolicy >>',
-    inline: '<< one.inline >>',
-  });
-  await set.create({ generators: generators('one'), template });
+  await set.create({ generators: generators('one'), template: TEMPLATE });
+  await expectHeld(reason, () => set.edit({ generators: generators('two') }));
+});
+
+test('The members of a Fleet that are updated together do not overtake each other', async () => {
+  const [[reason, syncPolicy]] = WAYS;
+  const generators = (round: string) => [{ as: 'one', list: elementsOf(round, syncPolicy) }];
+  const metadata = { ...TEMPLATE.metadata, labels: { 'convoy.kumodo.io/account': 'own' } };
+  const fleet = { ownAccounts: ['own'], pace: { maxConcurrent: 50 } };
+  await set.create({ generators: generators('one'), template: { ...TEMPLATE, metadata }, fleet });
+  await set.until('ReleasesReady');
   await expectHeld(reason, () => set.edit({ generators: generators('two') }));
 });
