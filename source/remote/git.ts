@@ -1,5 +1,7 @@
+import { hash } from 'node:crypto';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { LRUCache } from 'lru-cache';
 import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
@@ -49,6 +51,11 @@ const ATTRIBUTES = [
 /** What git says about a server that cannot send a single commit. */
 const NEEDS_HISTORY = /request for unadvertised object|does not support shallow/;
 const ALL_REFS = ['refs/heads/*:refs/heads/*', 'refs/tags/*:refs/tags/*'];
+
+/** Objects whose ids have the same seven digits. More do not occur by chance. */
+const MAX_CANDIDATES = 16;
+/** The commits that an abbreviation has led to, so that a mistyped one fetches the history again only after a push. */
+const searched = new LRUCache<string, string[]>({ max: 1_000 });
 
 /** A git repository, read by the program git. */
 export function gitRemote(source: GitSource, secret: SourceSecret | undefined): Remote {
@@ -151,7 +158,10 @@ class GitFetch {
           ? `tag ${name}`
           : `branch ${name}`
         : `tag in the range ${semver}`;
-    throw new SourceError(`${url} has no ${wanted}: correct spec.source.git, or push it`);
+    const advice = SHORT_COMMIT.test(tag ?? '')
+      ? 'if that is a commit, name it in spec.source.git.branch'
+      : 'correct spec.source.git, or push it';
+    throw new SourceError(`${url} has no ${wanted}: ${advice}`);
   }
 
   /** No server completes an id, so the history is fetched once, without files if the server can leave them out. */
@@ -159,9 +169,11 @@ class GitFetch {
     const { url } = this.#source;
     const known = this.#options.last?.revision.split(':').at(-1);
     if (known?.startsWith(name) === true) return { name, ref: known, commit: known };
-    await this.#git(['clone', '--quiet', '--bare', '--filter=tree:0', '--', url, 'history'], env);
-    const commits = (await this.#git(['--git-dir=history', 'rev-list', '--all'], env)).split('\n');
-    const [commit, other] = commits.filter((id) => id.startsWith(name));
+    const refs = await this.#git(['ls-remote', '--heads', '--tags', '--', url], env);
+    const search = hash('sha256', JSON.stringify([url, name, refs]));
+    const found = searched.get(search) ?? (await this.#commitsStarting(name, env));
+    searched.set(search, found);
+    const [commit, other] = found;
     if (commit === undefined)
       throw new SourceError(
         `${url} has no branch, tag or commit ${name}: correct spec.source.git, or push it`,
@@ -171,6 +183,19 @@ class GitFetch {
         `${url} has several commits ${name}, such as ${commit} and ${other}: name one in full`,
       );
     return { name, ref: commit, commit };
+  }
+
+  async #commitsStarting(start: string, env: Record<string, string>): Promise<string[]> {
+    await this.#git(
+      ['clone', '--quiet', '--bare', '--filter=tree:0', '--', this.#source.url, 'history'],
+      env,
+    );
+    const ids = await this.#git(['--git-dir=history', 'rev-parse', `--disambiguate=${start}`], env);
+    const commits: string[] = [];
+    for (const id of ids.split('\n', MAX_CANDIDATES).filter((line) => line !== ''))
+      if ((await this.#git(['--git-dir=history', 'cat-file', '-t', id], env)) === 'commit\n')
+        commits.push(id);
+    return commits;
   }
 
   async #defaultBranch(env: Record<string, string>): Promise<Target> {
