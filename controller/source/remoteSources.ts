@@ -143,6 +143,8 @@ export class RemoteSources {
         });
       // Drift is corrected with the last revision while a server does not answer.
       if (isLate) break;
+      // Files that no Release reads are deleted at once, so each further fetch would be in vain.
+      if (known.releases.size === 0) break;
     }
     const { latest, failure } = known;
     // Whoever requests a sync after a push must not be told that it was applied.

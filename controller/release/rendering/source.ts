@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
@@ -62,10 +63,10 @@ export async function readSourceOf(
   const reader = { release: storeKey(release), namespace, maxAgeMs: intervalMs(other), request };
   const until = performance.now() + awaitedMs;
   const download: Fetcher['download'] = async (remote, part, lacks) => {
+    // Two revisions of one Release may be read at once, and a part follows only one source.
+    const ofOther = `${part} of ${name} ${hash('sha256', remote.id)}`;
     try {
-      return (
-        await services.remoteSources.read(remote, { ...reader, part: `${part} of ${name}`, lacks }, signal)
-      ).content;
+      return (await services.remoteSources.read(remote, { ...reader, part: ofOther, lacks }, signal)).content;
     } catch (error) {
       if (error instanceof Halt && performance.now() < until) return await download(remote, part, lacks);
       throw error;
