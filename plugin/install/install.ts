@@ -29,15 +29,14 @@ import {
   applyObjects,
   deleteInstalled,
   isEstablished,
-  resourceOf,
-  untilObject,
+  untilObjects,
   applyThroughWebhook,
 } from './objects.ts';
 import { untilReady } from './programs.ts';
 import { findRecords, type InstallRecord, writeRecord, chosenAmong, requireAlone } from './record.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import { Steps } from './steps.ts';
-import { checkWebhook, untilTrusted } from './webhookCheck.ts';
+import { checkWebhook, isTrusted } from './webhookCheck.ts';
 import { findPrograms, upgradePrograms, withOwnFlags } from './deployments.ts';
 import { requireNamespaces } from './namespaces.ts';
 import { requireNodes } from './nodes.ts';
@@ -220,9 +219,7 @@ async function bring(change: Change, onFirstWrite: () => void): Promise<void> {
   });
   await steps.run('API', async () => {
     await applyObjects(client, parts.crds, options);
-    await Promise.all(
-      parts.crds.map((crd) => untilObject(client, resourceOf(crd), crd.metadata, isEstablished, signal)),
-    );
+    await untilObjects(client, parts.crds, isEstablished, signal);
     return `${parts.crds.length} kinds of objects`;
   });
   await steps.run('rights', async () => {
@@ -276,7 +273,8 @@ async function untilWorking(
       if (name !== 'webhook') return text;
       // Only now: without an answer, these configurations would block all changes of Releases.
       leftOut = await register(client, parts.webhooks, options);
-      await untilTrusted(client, parts.webhooks, signal);
+      // The webhook writes its certificate authority into its configurations.
+      await untilObjects(client, parts.webhooks, isTrusted, signal);
       await checkWebhook(client, settings);
       return `${text}, and it checks Releases`;
     });

@@ -1,5 +1,5 @@
 import { describe, groupOf, keyOf, type KubeObject, versionOf } from '../../api/object.ts';
-import type { KubeClient, ObjectName } from '../../kube/client.ts';
+import type { KubeClient } from '../../kube/client.ts';
 import { type ApiResource, builtIn } from '../../kube/resource.ts';
 import { ApiError, unlessGone } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
@@ -136,20 +136,23 @@ export async function deleteInstalled(client: KubeClient, object: KubeObject): P
   return (await deleting.then(() => true, unlessGone)) ?? false;
 }
 
-/** Waits until an object satisfies a condition. @throws the reason of the signal when it aborts */
-export async function untilObject(
+/** Waits until each object satisfies a condition. @throws the reason of the signal when it aborts */
+export async function untilObjects(
   client: KubeClient,
-  resource: ApiResource,
-  { name, namespace }: ObjectName,
+  objects: readonly KubeObject[],
   isReached: (object: KubeObject) => boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  const scope = { fieldSelector: `metadata.name=${name}`, ...(namespace === undefined ? {} : { namespace }) };
-  for (;;) {
-    signal.throwIfAborted();
-    for await (const { type, object } of client.watch(resource, { ...scope, signal }))
-      if (type !== 'DELETED' && isReached(object)) return;
-  }
+  const until = async (wanted: KubeObject): Promise<void> => {
+    const { name, namespace } = wanted.metadata;
+    const scope = { fieldSelector: `metadata.name=${name}`, ...(namespace !== undefined && { namespace }) };
+    for (;;) {
+      signal.throwIfAborted();
+      for await (const { type, object } of client.watch(resourceOf(wanted), { ...scope, signal }))
+        if (type !== 'DELETED' && isReached(object)) return;
+    }
+  };
+  await Promise.all(objects.map(until));
 }
 
 export function isEstablished({ status }: KubeObject): boolean {

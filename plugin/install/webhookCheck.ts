@@ -4,7 +4,6 @@ import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { resourceOf, untilObject } from './objects.ts';
 import { DEFAULT_WEBHOOK_PORT, type InstallSettings } from '../../engine/installation/installation.ts';
 
 const ATTEMPTS = 8;
@@ -14,19 +13,6 @@ const FIRST_PAUSE_MS = 50;
 function invalidRelease(namespace: string): KubeObject {
   const spec = { source: { inline: 'this is not a manifest' } };
   return { apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'convoy-check', namespace }, spec };
-}
-
-/** Waits until the webhook has written its certificate authority into its configurations. */
-export async function untilTrusted(
-  client: KubeClient,
-  configurations: readonly KubeObject[],
-  signal: AbortSignal,
-): Promise<void> {
-  await Promise.all(
-    configurations.map((object) =>
-      untilObject(client, resourceOf(object), object.metadata, isTrusted, signal),
-    ),
-  );
 }
 
 /** Whether the API server knows the certificate authority of the webhook. */

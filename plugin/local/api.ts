@@ -8,7 +8,7 @@ import { findLive } from '../../kube/find.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS as CRDS } from '../../kube/resource.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
-import { applyObjects, conflictsOf, isEstablished, untilObject } from '../install/objects.ts';
+import { applyObjects, conflictsOf, isEstablished, untilObjects } from '../install/objects.ts';
 import { shippedManifests, SHIPPED_DIGEST } from '../../client/base/shipped.ts';
 import { type Need, OWN_RIGHTS } from './rights.ts';
 
@@ -70,10 +70,8 @@ export async function installApi(client: KubeClient, signal: AbortSignal): Promi
     due.map(({ own }) => own),
     { force: true, signal },
   );
-  const starting = crds.filter(({ live }) => live === undefined || !isEstablished(live));
-  await Promise.all(
-    starting.map(({ own }) => untilObject(client, CRDS, own.metadata, isEstablished, signal)),
-  );
+  const starting = crds.flatMap(({ own, live }) => (live !== undefined && isEstablished(live) ? [] : own));
+  await untilObjects(client, starting, isEstablished, signal);
   const known = new Set(
     (await client.listAll(RESOURCES.GlobalHealthRuleSet, { metadataOnly: true })).items.map(
       ({ metadata }) => metadata.name,

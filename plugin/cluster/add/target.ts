@@ -7,7 +7,7 @@ import { NAMESPACES, SECRETS } from '../../../kube/resource.ts';
 import { isAllowed } from '../../../kube/reviews.ts';
 import { secretText } from '../../../kube/secretText.ts';
 import { ApiError, unlessGone } from '../../../kube/transport/errors.ts';
-import { Refused, resourceOf, untilObject } from '../../install/objects.ts';
+import { Refused, resourceOf, untilObjects } from '../../install/objects.ts';
 import type { Note } from '../../install/steps.ts';
 import {
   type Access,
@@ -105,14 +105,9 @@ export class Target {
       annotations: { 'kubernetes.io/service-account.name': account },
     };
     const type = 'kubernetes.io/service-account-token';
-    await this.#apply({ apiVersion: 'v1', kind: 'Secret', metadata: { ...at, ...marks }, type }, false);
-    await untilObject(
-      this.#client,
-      SECRETS,
-      at,
-      (secret) => secretText(secret, 'token') !== '',
-      this.#signal,
-    );
+    const request = { apiVersion: 'v1', kind: 'Secret', metadata: { ...at, ...marks }, type };
+    await this.#apply(request, false);
+    await untilObjects(this.#client, [request], (live) => secretText(live, 'token') !== '', this.#signal);
     const secret = await this.#client.get(SECRETS, at);
     return { token: secretText(secret, 'token'), caPem: secretText(secret, 'ca.crt') };
   }
