@@ -5,8 +5,7 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { type MissingRight, rightText } from '../../client/session/inventory.ts';
 import { withSession } from '../../client/session/session.ts';
 import { diffRelease } from '../../client/diff/diffRelease.ts';
-import { textOf } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
+import { printResult } from '../page/print.ts';
 import { diffInput } from './input.ts';
 import { Progress } from './progress.ts';
 import { diffData, diffPage } from './page.ts';
@@ -16,19 +15,14 @@ import { differs, type DiffReport, isInDoubt } from '../../client/diff/report.ts
 export const releaseDiff: Command = (call) => diff(call).catch(asTrouble);
 
 async function diff(invocation: Invocation): Promise<number> {
-  const { flags, name = '', io, paint, width } = invocation;
+  const { flags, name = '', io } = invocation;
   refuseConflictingFlags(invocation);
   const progress = new Progress(io);
   const report = await withSession(flags, io.env, async (session) => {
     const input = await diffInput(session, name, flags, io);
     return await diffRelease(session, input, progress.show).finally(() => progress.end());
   });
-  const { output } = flags;
-  io.stdout.write(
-    output === 'json' || output === 'yaml'
-      ? await dataText(diffData(report), output)
-      : textOf(diffPage(report, { now: io.now(), width, paint })),
-  );
+  await printResult(invocation, diffData(report), (page) => diffPage(report, page));
   if (isInDoubt(report)) throw doubt(report);
   return differs(report) ? 1 : 0;
 }

@@ -5,9 +5,10 @@ import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import type { Command, Invocation } from '../cli/command.ts';
+import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
-import { dataText, isDataOutput, objectsText } from '../cli/printObjects.ts';
+import { isDataOutput, objectsText } from '../cli/printObjects.ts';
+import { printResult } from '../page/print.ts';
 import { type Column, table } from '../page/table.ts';
 import { getNamed } from '../../client/session/get.ts';
 import { withSession } from '../../client/session/session.ts';
@@ -20,8 +21,7 @@ type Row = KubeObject & { spec: { fleet: string } };
 
 /** Creates a command that lists the objects of one Fleet, the newest first. */
 function listOf<T extends Row>(resource: ApiResource, columnsAt: (now: Date) => Column<T>[]): Command {
-  return async (invocation) => {
-    const { flags, io, name = '' } = invocation;
+  return async ({ flags, io, name = '', paint, width }) => {
     const items = await withSession(flags, io.env, async (session) => {
       await getNamed<Fleet>(session, RESOURCES.Fleet, name);
       const { client, namespace } = session;
@@ -29,7 +29,7 @@ function listOf<T extends Row>(resource: ApiResource, columnsAt: (now: Date) => 
     });
     const own = items.filter(({ spec }) => spec.fleet === name).sort(newestFirst);
     if (isDataOutput(flags.output)) io.stdout.write(await objectsText(own, flags.output));
-    else print(columnsAt(io.now()), own, invocation);
+    else io.stdout.write(textOf(table(columnsAt(io.now()), own, { paint, width, headers: flags.headers })));
     return 0;
   };
 }
@@ -37,14 +37,6 @@ function listOf<T extends Row>(resource: ApiResource, columnsAt: (now: Date) => 
 export function newestFirst({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
   const [first = '', second = ''] = [a.creationTimestamp, b.creationTimestamp];
   return first === second ? b.name.localeCompare(a.name, 'en', { numeric: true }) : first < second ? 1 : -1;
-}
-
-function print<T>(
-  columns: readonly Column<T>[],
-  items: readonly T[],
-  { flags, io, ...page }: Invocation,
-): void {
-  io.stdout.write(textOf(table(columns, items, { ...page, headers: flags.headers })));
 }
 
 /** `fleet rollouts NAME` */
@@ -130,18 +122,15 @@ export const fleetSignals: Command = async (invocation) => {
     return { name: signal, from, rule, onBreach };
   });
   const used = new Set(usedSignals(fleet).map((signal) => signal.name));
-  if (flags.output === 'json' || flags.output === 'yaml')
-    io.stdout.write(await dataText(signals, flags.output));
-  else
-    print<(typeof signals)[number]>(
-      [
-        { header: 'SIGNAL', cell: (signal) => signal.name },
-        { header: 'FROM', cell: ({ from }) => from, dropAt: 1 },
-        { header: 'PASSES WHEN', cell: ({ rule }) => rule },
-        { header: 'OTHERWISE', cell: ({ onBreach }) => BREACHES[onBreach] },
-      ],
-      signals.filter((signal) => flags.output === 'wide' || used.has(signal.name)),
-      invocation,
-    );
+  const shown = signals.filter((signal) => flags.output === 'wide' || used.has(signal.name));
+  const columns: Column<(typeof signals)[number]>[] = [
+    { header: 'SIGNAL', cell: (signal) => signal.name },
+    { header: 'FROM', cell: ({ from }) => from, dropAt: 1 },
+    { header: 'PASSES WHEN', cell: ({ rule }) => rule },
+    { header: 'OTHERWISE', cell: ({ onBreach }) => BREACHES[onBreach] },
+  ];
+  await printResult(invocation, signals, (page) =>
+    table(columns, shown, { ...page, headers: flags.headers }),
+  );
   return 0;
 };

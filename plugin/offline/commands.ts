@@ -2,8 +2,7 @@ import type { HealthState } from '../../api/healthRules.ts';
 import { describe } from '../../api/object.ts';
 import { count } from '../../api/text.ts';
 import type { Command } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
-import { dataText, outputOf } from '../cli/printObjects.ts';
+import { outputOf } from '../cli/printObjects.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import type { Page } from '../page/page.ts';
@@ -19,11 +18,12 @@ import { readFiles } from './readFiles.ts';
  * @returns 0, even if objects are unhealthy
  * @throws CliProblem with exit code 1 if a file or a rule is invalid
  */
-export const healthCheck: Command = async ({ flags, io, paint, width }) => {
+export const healthCheck: Command = async (call) => {
+  const { flags, io } = call;
   const { filenames, rules: ruleFiles, headers } = flags;
   if (filenames.length === 0)
     throw usageProblem('no objects to check', 'pass files with objects: kubectl convoy health check -f FILE');
-  const output = outputOf(flags, 'table', 'wide', 'json', 'yaml');
+  const wide = outputOf(flags, 'table', 'wide', 'json', 'yaml') === 'wide';
   if (filenames.includes('-') && ruleFiles.includes('-'))
     throw usageProblem('-f - and --rules - cannot be used together', 'read one of them from a file');
   const rules = await readRules(
@@ -32,9 +32,7 @@ export const healthCheck: Command = async ({ flags, io, paint, width }) => {
   );
   const reports = checkHealth(await readFiles(filenames, io.stdin), rules, io.now());
   for (const fault of firstFaults(reports)) io.stderr.write(`Warning: ${printable(fault)}\n`);
-  const isTable = output === 'table' || output === 'wide';
-  const lines = isTable ? healthTable(reports, { wide: output === 'wide', headers, paint, width }) : [];
-  io.stdout.write(isTable ? textOf(lines) : await dataText(reports, output));
+  await printResult(call, reports, (page) => healthTable(reports, { ...page, wide, headers }));
   return 0;
 };
 
