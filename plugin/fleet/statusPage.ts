@@ -105,7 +105,9 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
   const rollout = `(${metadata.name}, attempt ${status.attempt ?? 1})`;
   const only = spec.joining === true ? '; this rollout is for those that joined or returned' : '';
   const { hold, manual = [], members } = fleet.status ?? {};
-  const [out, canary] = [leftOutText(fleet.status ?? {}), canaryText(status)];
+  const out = leftOutText(fleet.status ?? {});
+  const held =
+    hold && `the spec declares ${hold.declared}, which is not rolled out until it changes or \`clear-hold\``;
   return [
     ...field(
       page,
@@ -115,22 +117,16 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
     ...(status.mode === undefined || status.mode === 'Progressive'
       ? []
       : field(page, 'Mode', modeText(status.mode))),
-    ...(status.pause === undefined ? [] : field(page, 'Paused', pauseText(status.pause, page.now))),
+    ...field(page, 'Paused', status.pause && pauseText(status.pause, page.now)),
     ...(status.signals === undefined || status.mode === 'Expedited'
       ? []
       : field(page, 'Gated by', gateText(state))),
     ...missingLines(fleet.status?.missingAccounts ?? [], page),
-    ...(canary === undefined ? [] : field(page, 'Canary', canary)),
+    ...field(page, 'Canary', canaryText(status)),
     ...(out === '' ? [] : field(page, 'Left out', out)),
     ...(manual.length === 0 ? [] : field(page, 'Manual', manualText(manual, members?.manual ?? 0))),
     ...(behind === '' ? [] : field(page, 'Left behind', behind)),
-    ...(hold === undefined
-      ? []
-      : field(
-          page,
-          'Held',
-          `the spec declares ${hold.declared}, which is not rolled out until it changes or \`clear-hold\``,
-        )),
+    ...field(page, 'Held', held),
   ];
 }
 

@@ -22,8 +22,9 @@ export function joinSections(sections: readonly (readonly string[])[]): string[]
     .flatMap((section, index) => (index === 0 ? section : ['', ...section]));
 }
 
-/** A labeled field such as `Source      inline, 1.2 KiB`. Wrapped lines are indented below the text. */
-export function field(page: Page, label: string, text: string, tone: Tone = 'plain'): string[] {
+/** A labeled field such as `Source      inline, 1.2 KiB`; none without a text. Wrapped lines are indented below the text. */
+export function field(page: Page, label: string, text: string | undefined, tone: Tone = 'plain'): string[] {
+  if (text === undefined) return [];
   const indent = ' '.repeat(LABEL_WIDTH);
   const lines = printableLines(text).flatMap((line) => wrap(line, page.width, indent));
   return lines.map((line, index) => {

@@ -17,11 +17,9 @@ export function rolloutFields(release: Release, page: Page): string[] {
   const { spec, status = {} } = release;
   return [
     ...(spec.suspend === true ? field(page, 'Suspended', suspendedText(release, page.now), 'warn') : []),
-    ...(spec.pin === undefined ? [] : field(page, 'Pinned', pinText(release, page.now), 'warn')),
+    ...field(page, 'Pinned', spec.pin && pinText(release, page.now), 'warn'),
     ...(status.allowedDrift ?? []).flatMap((one) => field(page, 'Edited', editedText(one, page.now), 'warn')),
-    ...(status.rollout === undefined
-      ? []
-      : field(page, 'Rollout', rolloutText(release, status.rollout, page.now))),
+    ...field(page, 'Rollout', status.rollout && rolloutText(release, status.rollout, page.now)),
   ];
 }
 

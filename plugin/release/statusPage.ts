@@ -44,7 +44,7 @@ export function inventorySection(inventory: InventoryView, page: InventorySectio
   if ('unreadable' in inventory)
     return [
       ...field(page, 'Objects', `cannot be read: ${inventory.unreadable}`, 'warn'),
-      ...(page.counts === undefined ? [] : field(page, '', countsText(page.counts))),
+      ...field(page, '', page.counts && countsText(page.counts)),
     ];
   if (inventory.length === 0) return field(page, 'Objects', 'none');
   const objects = inventory.map((entry) => viewOf(entry, page.renderRef));
@@ -196,21 +196,14 @@ function toDo(release: Release, page: Page): string[] {
 
 function facts(release: Release, page: Page): string[] {
   const { spec, status = {}, metadata } = release;
-  const fetched = status.source;
+  const { source } = status;
+  const fetched =
+    source && `revision ${shortDigest(source.revision)}, fetched ${ago(source.fetchedAt, page.now)}`;
+  const namespace = spec.targetNamespace ?? metadata.namespace ?? '';
   return [
     ...field(page, 'Source', sourceText(spec.source)),
-    ...(fetched === undefined
-      ? []
-      : field(
-          page,
-          '',
-          `revision ${shortDigest(fetched.revision)}, fetched ${ago(fetched.fetchedAt, page.now)}`,
-        )),
-    ...field(
-      page,
-      'Target',
-      `${clusterText(release)}; default namespace ${spec.targetNamespace ?? metadata.namespace ?? ''}`,
-    ),
+    ...field(page, '', fetched),
+    ...field(page, 'Target', `${clusterText(release)}; default namespace ${namespace}`),
     ...field(page, 'Sync', syncText(release)),
     ...renders(release, page),
     ...rolloutFields(release, page),

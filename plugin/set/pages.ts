@@ -90,7 +90,7 @@ export function setPage({ set, releases }: SetState, page: Page): string[] {
           ? 'all at once'
           : `in waves: kubectl convoy fleet status ${name} -n ${namespace}`,
       ),
-      ...(orphaned === undefined ? [] : field(page, 'Orphaned', orphaned.join(', '))),
+      ...field(page, 'Orphaned', orphaned?.join(', ')),
       ...field(page, 'Deleting', 'deleting the set leaves its Releases'),
     ],
     rows.length === 0
