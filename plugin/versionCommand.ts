@@ -1,6 +1,5 @@
-import type { KubeObject } from '../api/object.ts';
 import { serverVersion } from '../kube/serverVersion.ts';
-import { ApiError } from '../kube/transport/errors.ts';
+import { isForbidden, unless } from '../kube/transport/errors.ts';
 import type { Command } from './cli/command.ts';
 import { explain } from '../client/base/explain.ts';
 import type { CliProblem } from '../client/base/problem.ts';
@@ -37,17 +36,13 @@ const VERSION_LABEL = 'app.kubernetes.io/version';
 
 /** @returns the controllers in the cluster; undefined if the user may not list Deployments */
 async function controllerVersions(session: Session): Promise<Versions['controllers']> {
-  try {
-    const { findControllers } = await import('../client/session/inventory.ts');
-    return (await findControllers(session)).map(({ metadata }: KubeObject) => ({
-      namespace: metadata.namespace ?? '',
-      name: metadata.name,
-      version: metadata.labels?.[VERSION_LABEL] ?? 'unknown',
-    }));
-  } catch (error) {
-    if (error instanceof ApiError && error.status === 403) return undefined;
-    throw error;
-  }
+  const { findControllers } = await import('../client/session/inventory.ts');
+  const found = await findControllers(session).catch(unless(isForbidden));
+  return found?.map(({ metadata }) => ({
+    namespace: metadata.namespace ?? '',
+    name: metadata.name,
+    version: metadata.labels?.[VERSION_LABEL] ?? 'unknown',
+  }));
 }
 
 export interface Versions {

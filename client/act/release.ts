@@ -5,6 +5,7 @@ import { labelledOwner } from '../../api/ownership.ts';
 import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { isOfTool } from '../../engine/drift/takeOver.ts';
 import type { Pin, Release } from '../../api/release.ts';
+import { unless } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../base/problem.ts';
 import {
   controllerStore,
@@ -118,10 +119,9 @@ async function changeRelease(
  * check is skipped, and the status of the Release reports a missing render.
  */
 export async function findHeld(session: Session, release: Release, reference: Reference): Promise<Named> {
-  const store = await StoredRenders.of(session, release).catch((error: unknown) => {
-    if (error instanceof CliProblem) return undefined;
-    throw error;
-  });
+  const store = await StoredRenders.of(session, release).catch(
+    unless((error) => error instanceof CliProblem),
+  );
   const held = store?.held ?? [];
   const named = resolveReference(reference, release, held);
   if (store === undefined || held.includes(named.renderRef)) return named;

@@ -7,7 +7,7 @@ import { assignmentsOf, flagsOf, SET_FIELDS, SET_FLAGS, stepsOf } from '../../en
 import { textOf } from '../../engine/chart/chart.ts';
 import { merge, merged, readRecord } from '../../engine/chart/helmRecord.ts';
 import { jsonAsYaml } from '../../engine/objects/canonical.ts';
-import { isMap, sameJson } from '../../engine/objects/value.ts';
+import { isMap, omit, sameJson } from '../../engine/objects/value.ts';
 import { isReplaced } from '../../engine/render/chartValues.ts';
 import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
@@ -103,10 +103,8 @@ function hasValuesFrom({ valuesFrom = [] }: Helm): boolean {
   return valuesFrom.some(({ targetPath }) => targetPath === undefined);
 }
 
-const OF_VALUES: readonly string[] = ['values', 'valuesFiles', 'valuesSource', ...SET_FIELDS];
-
 function withoutValues(helm: Helm): Helm {
-  const others = Object.fromEntries(Object.entries(helm).filter(([field]) => !OF_VALUES.includes(field)));
+  const others = omit(helm, 'values', 'valuesFiles', 'valuesSource', ...SET_FIELDS);
   return withLists(others, { valuesFrom: helm.valuesFrom?.filter((one) => !isUploadedValue(one)) });
 }
 

@@ -4,6 +4,7 @@ import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
 import { managedFieldsOf } from '../../engine/drift/mark.ts';
+import { omit } from '../../engine/objects/value.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { readContent } from './files.ts';
@@ -156,12 +157,9 @@ function endsPin({ release, live }: Wanted): boolean {
 }
 
 function unpinned(wanted: Wanted): Wanted {
-  const {
-    metadata,
-    spec: { pin: _, ...spec },
-  } = wanted.release;
-  const { [ROLLBACK_PIN]: __, ...annotations } = metadata.annotations ?? {};
-  const release = { ...wanted.release, metadata: { ...metadata, annotations }, spec };
+  const { metadata, spec } = wanted.release;
+  const annotations = omit(metadata.annotations ?? {}, ROLLBACK_PIN);
+  const release = { ...wanted.release, metadata: { ...metadata, annotations }, spec: omit(spec, 'pin') };
   return {
     ...wanted,
     release,

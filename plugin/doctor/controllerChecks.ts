@@ -1,4 +1,5 @@
 import { count } from '../../api/text.ts';
+import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { programState } from '../../engine/installation/programState.ts';
 import { OLDEST, isTooOld } from '../../kube/serverVersion.ts';
 import { span } from '../../client/text/span.ts';
@@ -112,11 +113,10 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
   'rights of the controller': (facts) => rightsFindings(facts, facts.controllers, 'convoy-controller'),
 
   'clock of the controller': ({ leases }) => {
-    for (const { metadata, spec } of leases) {
-      const written = (metadata.managedFields as { time?: string }[] | undefined)?.map(({ time = '' }) =>
-        Date.parse(time),
-      );
-      const ahead = Date.parse(spec?.renewTime ?? '') - Math.max(...(written ?? []));
+    for (const lease of leases) {
+      const { spec } = lease;
+      const written = managedFieldsOf(lease).map(({ time = '' }) => Date.parse(time));
+      const ahead = Date.parse(spec?.renewTime ?? '') - Math.max(...written);
       if (Math.abs(ahead) > CLOCK_MS)
         return warning(
           `the clock of the controller is ${span(Math.abs(ahead))} ${ahead > 0 ? 'ahead' : 'behind'}`,

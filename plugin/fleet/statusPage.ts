@@ -6,7 +6,7 @@ import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { field, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table } from '../page/table.ts';
 import { ago } from '../../client/text/text.ts';
-import type { FleetState } from '../../client/fleet/read.ts';
+import { type FleetState, MAX_NAMED } from '../../client/fleet/read.ts';
 import { conditionOf } from './table.ts';
 import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import { span } from '../../client/text/span.ts';
@@ -129,9 +129,6 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
     ...field(page, 'Held', held),
   ];
 }
-
-/** Members that are named; the others are counted. */
-const MAX_NAMED = 5;
 
 export function leftBehind({ fleet, members }: FleetState): string {
   // The records end with their rollout. The condition says whether any exception is left.

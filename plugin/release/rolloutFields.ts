@@ -1,7 +1,7 @@
 import { limitText } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { AllowedDrift, Release, RolloutStatus, Stranded } from '../../api/release.ts';
-import { isMap } from '../../engine/objects/value.ts';
+import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { probationEnd } from '../../engine/rollout/probation.ts';
 import { field, type Page } from '../page/page.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
@@ -38,20 +38,12 @@ export function rolloutLine(release: Release): string | undefined {
 }
 
 /** The field manager that last wrote a field of the spec, and when. The API server does not record the user. */
-function writerOf({ metadata }: Release, name: string): { manager: string; time: string } | undefined {
-  const written: readonly { manager?: string; time?: string; fieldsV1?: unknown }[] =
-    metadata.managedFields ?? [];
-  const entry = written.find(({ fieldsV1 }) => {
-    const spec: unknown = isMap(fieldsV1) ? fieldsV1['f:spec'] : undefined;
-    return isMap(spec) && Object.hasOwn(spec, `f:${name}`);
-  });
-  const { manager, time } = entry ?? {};
-  return manager === undefined || time === undefined ? undefined : { manager, time };
-}
-
 function writtenText(release: Release, name: string, now: Date): string {
-  const writer = writerOf(release, name);
-  return writer === undefined ? '' : ` (set by ${writer.manager}, ${ago(writer.time, now)})`;
+  const entry = managedFieldsOf(release).find(
+    ({ fieldsV1 }) => fieldsV1?.['f:spec']?.[`f:${name}`] !== undefined,
+  );
+  const { manager, time } = entry ?? {};
+  return manager === undefined || time === undefined ? '' : ` (set by ${manager}, ${ago(time, now)})`;
 }
 
 function suspendedText(release: Release, now: Date): string {
