@@ -103,27 +103,19 @@ export function whyReport(release: Release, inventory: InventoryView, now: Date)
   return { release, readiness, waves, gate, objects: isWell ? [] : withWaves(unhealthy, entries) };
 }
 
-function gateOf(release: Release, waves: readonly WaveState[]): WhyGate | undefined {
+function gateOf({ spec, status = {} }: Release, waves: readonly WaveState[]): WhyGate | undefined {
+  const { lastHealthy, lastAttempted } = status;
+  const rollback = spec.failurePolicy && (spec.failurePolicy.rollback ?? DEFAULTS.rollback);
+  const pinned = spec.pin !== undefined;
+  const canRollBack = lastHealthy !== undefined && lastHealthy.renderRef !== lastAttempted?.renderRef;
   for (const { number, after, gate, standing } of waves) {
     if ((standing.phase !== 'waits' && standing.phase !== 'failed') || after === undefined) continue;
     const { verdict } = standing;
-    const { rollback, circumstances } = policyOf(release);
-    const onFailure = onWaveFailure(rollback, circumstances);
-    const goesBack = rollsBack(rollback) && circumstances.canRollBack && !circumstances.pinned;
+    const onFailure = onWaveFailure(rollback, { pinned, canRollBack });
+    const goesBack = rollsBack(rollback) && canRollBack && !pinned;
     return { wave: number, after, verdict, limitMs: gate?.limitMs, onFailure, goesBack };
   }
   return undefined;
-}
-
-function policyOf({ spec, status = {} }: Release): {
-  rollback: Parameters<typeof onWaveFailure>[0];
-  circumstances: Parameters<typeof onWaveFailure>[1];
-} {
-  const { lastHealthy, lastAttempted } = status;
-  const rollback =
-    spec.failurePolicy === undefined ? undefined : (spec.failurePolicy.rollback ?? DEFAULTS.rollback);
-  const canRollBack = lastHealthy !== undefined && lastHealthy.renderRef !== lastAttempted?.renderRef;
-  return { rollback, circumstances: { pinned: spec.pin !== undefined, canRollBack } };
 }
 
 /** Unhealthy objects of the waves that are applied; later waves have no health yet. */

@@ -7,13 +7,7 @@ function invalid(flag: string, value: string, remedy: string): CliProblem {
   return usageProblem(`invalid value ${JSON.stringify(value)} for --${flag}`, remedy);
 }
 
-export function choice<T extends string>(
-  flag: string,
-  value: string | undefined,
-  choices: readonly T[],
-  absent: T,
-): T {
-  if (value === undefined) return absent;
+export function choice<T extends string>(flag: string, value: string, choices: readonly T[]): T {
   const chosen = choices.find((one) => one === value);
   if (chosen === undefined) throw invalid(flag, value, `use one of: ${choices.join(', ')}`);
   return chosen;

@@ -264,9 +264,9 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>, own: readon
   const isMarkdown = given.output === 'markdown' && given.base !== undefined;
   return {
     ...given,
-    output: isMarkdown ? 'table' : choice('output', given.output, OUTPUTS, 'table'),
+    output: isMarkdown ? 'table' : choice('output', given.output ?? 'table', OUTPUTS),
     isMarkdown,
-    color: choice('color', given.color, COLOURS, 'auto'),
+    color: choice('color', given.color ?? 'auto', COLOURS),
     filenames: given.filename,
     teams: given.team,
     // As in helm, commas separate files, and an empty variable of a script says nothing.
@@ -286,13 +286,13 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>, own: readon
     sinceMs: period('since', given.since),
     wave: given.wave === undefined ? undefined : wholeNumber('wave', given.wave),
     allowUnready: wholeNumber('allow-unready', given.allowUnready),
-    grant: given.grant === undefined ? undefined : choice('grant', given.grant, GRANTS, 'none'),
+    grant: given.grant === undefined ? undefined : choice('grant', given.grant, GRANTS),
     members: given.members.map(resourceName),
     controllerArgs: given.controllerArg.map(programFlag),
-    architectures: given.arch.map((name) => choice('arch', name, ['amd64', 'arm64'], 'amd64')),
+    architectures: given.arch.map((name) => choice('arch', name, ['amd64', 'arm64'])),
     webhookPort: portOf('webhook-port', given.webhookPort),
     port: portOf('port', given.port),
-    type: given.type === undefined ? undefined : choice('type', given.type, CONTENT_TYPES, 'yaml'),
+    type: given.type === undefined ? undefined : choice('type', given.type, CONTENT_TYPES),
     receivePushes: onOrOff('receive-pushes'),
     health: onOrOff('health'),
     deadlineMs: period('deadline', given.deadline),
@@ -301,7 +301,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>, own: readon
     prune: onOrOff('prune'),
     deleteHooks: onOrOff('delete-hooks'),
     allowEmpty: onOrOff('allow-empty'),
-    compatibility: given.compatibility.map((tool) => choice('compatibility', tool, TOOLS, 'Flux')),
+    compatibility: given.compatibility.map((tool) => choice('compatibility', tool, TOOLS)),
   };
 }
 

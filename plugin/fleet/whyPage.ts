@@ -3,7 +3,7 @@ import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.t
 import { count } from '../../api/text.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
-import { field, headline, joinSections, type Page, paragraph } from '../page/page.ts';
+import { field, headline, type Page, paragraph } from '../page/page.ts';
 import { endText, leftBehind, leftOutText } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';
@@ -63,18 +63,16 @@ export function whyPage(state: FleetState & { causes: Causes }, page: Page): str
       ...(behind === '' ? [] : field(page, 'Left behind', behind)),
       ...leftOut,
     ];
-  return joinSections([
-    [
-      ...verdict(subject, rollout.status, page),
-      ...(rollout.status.failing ?? [])
-        .slice(0, MAX_NAMED)
-        .flatMap((one) => withCause(one.member, failingText(one, signals))),
-      ...late.flatMap((one) => withCause(one.member, lateText(one))),
-      ...leftOut,
-      ...field(page, 'Then', nextText(rollout)),
-      ...commands(state, rollout, page),
-    ],
-  ]);
+  return [
+    ...verdict(subject, rollout.status, page),
+    ...(rollout.status.failing ?? [])
+      .slice(0, MAX_NAMED)
+      .flatMap((one) => withCause(one.member, failingText(one, signals))),
+    ...late.flatMap((one) => withCause(one.member, lateText(one))),
+    ...leftOut,
+    ...field(page, 'Then', nextText(rollout)),
+    ...commands(state, rollout, page),
+  ];
 }
 
 function verdict(

@@ -31,17 +31,17 @@ export const uninstall: Command = async (call) => {
     const used = await inUse(client, records);
     const steps = new Steps(call);
     const { namespace } = record.settings;
-    const gone = (kinds: readonly string[]) => removal(client, record, kinds);
+    const ofKinds = (...kinds: string[]) => record.objects.filter(({ kind }) => kinds.includes(kind));
     // First: without the webhook, they would block all changes of Releases.
     await steps.run('webhook', () =>
-      gone(['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']),
+      removal(client, ofKinds('ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration')),
     );
-    await steps.run('programs', () => gone(['Deployment']));
+    await steps.run('programs', () => removal(client, ofKinds('Deployment')));
     await steps.run('other objects', async () => {
       const isKept = (object: KubeObject): boolean =>
         object.kind === 'Namespace' || (isShared(object) && (others.length > 0 || used.length > 0));
       const rest = [...record.grants, ...record.objects].filter((object) => !isKept(object));
-      const text = await removal(client, { ...record, objects: rest });
+      const text = await removal(client, rest);
       await deleteOwn(client, namespace);
       return text;
     });
@@ -61,13 +61,8 @@ function chosen(records: readonly InstallRecord[], namespace: string | undefined
   return record;
 }
 
-async function removal(
-  client: KubeClient,
-  { objects }: InstallRecord,
-  kinds?: readonly string[],
-): Promise<string> {
-  const chosen = objects.filter(({ kind }) => kinds?.includes(kind) ?? true);
-  const deleted = await Promise.all(chosen.map((object) => deleteInstalled(client, object)));
+async function removal(client: KubeClient, objects: readonly KubeObject[]): Promise<string> {
+  const deleted = await Promise.all(objects.map((object) => deleteInstalled(client, object)));
   return `${count(deleted.filter(Boolean).length, 'object')} deleted`;
 }
 

@@ -46,8 +46,9 @@ export interface FoundFile {
 /** Finds the Release that the other files belong to. */
 export function releaseAmong(texts: readonly TextFile[]): FoundFile | undefined {
   const found = texts.flatMap((text): FoundFile[] => {
-    const release = soleRelease([text]);
-    return release === undefined ? [] : [{ release, others: texts.filter((other) => other !== text) }];
+    const [release, ...more] = releasesIn(text);
+    if (release === undefined || more.length > 0) return [];
+    return [{ release, others: texts.filter((other) => other !== text) }];
   });
   const [only] = found;
   if (only === undefined || found.length > 1) return undefined;
@@ -77,24 +78,14 @@ export async function releaseIn(
   texts: readonly TextFile[],
   { name, namespace }: { name: string; namespace: string },
 ): Promise<Release | undefined> {
-  const all = onlyReleases(texts);
+  const [only] = texts;
+  const all = only === undefined || texts.length > 1 ? [] : releasesIn(only);
   const release =
     all.length === 1
       ? all[0]
       : all.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
   if (release !== undefined) await checkRelease(release);
   return release;
-}
-
-function soleRelease(texts: readonly TextFile[]): Release | undefined {
-  const all = onlyReleases(texts);
-  return all.length === 1 ? all[0] : undefined;
-}
-
-/** Empty if there are other objects or files. */
-function onlyReleases(texts: readonly TextFile[]): Release[] {
-  const [only] = texts;
-  return only === undefined || texts.length > 1 ? [] : releasesIn(only);
 }
 
 /** Empty if the file has other objects. */
