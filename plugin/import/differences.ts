@@ -58,27 +58,17 @@ export function differencesIn(
   const lacking = running.keys
     .filter((key) => !isKept(key))
     .map((key) => `${describe(key)} is not in the render`);
-  const all = firstLines([...changes, ...lacking], MAX_NAMED).map((why): Finding => ({
-    field: 'on the cluster',
-    fate: 'edit',
-    why,
-  }));
+  const all = firstLines([...changes, ...lacking], MAX_NAMED).map((why) => onCluster('edit', why));
   const hooks = plan.hooks.filter(({ phase }) => phase === 'preSync' || phase === 'postSync');
   const names = firstLines(hooks, 3, ({ object }) => `${object.kind} ${object.metadata.name}`).join(', ');
   return [
-    ...(all.length > 0
-      ? all
-      : [
-          {
-            field: 'on the cluster',
-            fate: 'note',
-            why: `verified, ${count(previews.length, 'object')} equal`,
-          } as const,
-        ]),
-    ...(hooks.length === 0
-      ? []
-      : [{ field: 'on the cluster', fate: 'differs', why: `the handover runs hooks: ${names}` } as const]),
+    ...(all.length > 0 ? all : [onCluster('note', `verified, ${count(previews.length, 'object')} equal`)]),
+    ...(hooks.length === 0 ? [] : [onCluster('differs', `the handover runs hooks: ${names}`)]),
   ];
+}
+
+export function onCluster(fate: Finding['fate'], why: string): Finding {
+  return { field: 'on the cluster', fate, why };
 }
 
 /** @param written may lack its namespace */

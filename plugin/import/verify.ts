@@ -18,7 +18,7 @@ import { CliProblem } from '../../client/base/problem.ts';
 import { previewRelease } from '../../client/diff/diffRelease.ts';
 import { inContext, type Session, withSession } from '../../client/session/session.ts';
 import { withTarget } from '../../client/session/target.ts';
-import { differencesIn, type Running, runningIn } from './differences.ts';
+import { differencesIn, onCluster, type Running, runningIn } from './differences.ts';
 
 /** Compares Releases with what the other tool runs, with dry runs and the rights of the user (docs/guides/import.md, "Verify"). */
 export class Verifier {
@@ -75,7 +75,7 @@ export class Verifier {
 }
 
 function unverified(why: string): Finding {
-  return { field: 'on the cluster', fate: 'edit', why: `it cannot be verified: ${why}` };
+  return onCluster('edit', `it cannot be verified: ${why}`);
 }
 
 async function runningOf(
