@@ -50,6 +50,11 @@ const ACTION_TEXTS = {
   output: 'table, json, yaml',
 };
 
+/** Flags of both `install` and `upgrade`. */
+const INSTALL_FLAGS = [
+  ...['image', 'push', 'filename', 'image-pull-secret'],
+  ...['controller-arg', 'receive-pushes', 'webhook-port', 'arch', 'force', 'timeout'],
+] as const;
 const INSTALL_TEXTS = {
   namespace: 'Namespace of the controller and the webhook (default convoy-system)',
   filename: 'With --push: the archive with the image (default: convoy-image.tar next to this program)',
@@ -706,19 +711,9 @@ export const VERBS: readonly Verb[] = [
     path: ['install'],
     summary: 'Install Convoy in the cluster, and wait until it works',
     flags: [
-      ...['namespace', 'namespaced', 'grant', 'team', 'members', 'image', 'push', 'filename'],
-      'image-pull-secret',
-      ...[
-        'controller-arg',
-        'receive-pushes',
-        'webhook-port',
-        'arch',
-        'force',
-        'timeout',
-        'dry-run',
-        'output',
-        'local',
-      ],
+      ...['namespace', 'namespaced', 'grant', 'team', 'members'],
+      ...INSTALL_FLAGS,
+      ...['dry-run', 'output', 'local'],
     ] as const,
     flagTexts: {
       ...INSTALL_TEXTS,
@@ -736,19 +731,7 @@ export const VERBS: readonly Verb[] = [
   {
     path: ['upgrade'],
     summary: 'Upgrade Convoy in the cluster to the version of this plugin',
-    flags: [
-      'namespace',
-      'image',
-      'push',
-      'filename',
-      'image-pull-secret',
-      'controller-arg',
-      'receive-pushes',
-      'webhook-port',
-      'arch',
-      'force',
-      'timeout',
-    ],
+    flags: ['namespace', ...INSTALL_FLAGS],
     flagTexts: INSTALL_TEXTS,
     examples: [
       ['upgrade', 'Keep all settings of the installation'],
