@@ -6,6 +6,7 @@ import { combineReports, type Report, type ReportingPod, urgencyOf } from '../..
 import type { PodField } from '../../engine/reports/podFields.ts';
 import { podReportOf } from '../../engine/reports/podReport.ts';
 import type { KubeClient } from '../../kube/client.ts';
+import { timerMs } from '../../runtime/time/clock.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { isNotFound } from '../../kube/transport/errors.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
@@ -110,7 +111,7 @@ export class ReleaseReport {
   #nextRound(part: number): void {
     if (this.#stop.signal.aborted) return;
     const intervalMs = parseDuration(this.#options.wanted.interval ?? DEFAULTS.reportInterval) ?? 0;
-    this.#round = setTimeout(() => void this.#askAll(), intervalMs * part);
+    this.#round = setTimeout(() => void this.#askAll(), timerMs(intervalMs * part));
   }
 
   async #askAll(): Promise<void> {

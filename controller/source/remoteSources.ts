@@ -7,7 +7,7 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import { hasPath } from '../../engine/source/pushes.ts';
 import { FairTurns } from '../../runtime/queue/fairTurns.ts';
 import { removeAbandoned, temporaryFolder } from '../../runtime/sandbox/temporary.ts';
-import { unlessAborted } from '../../runtime/time/clock.ts';
+import { timerMs, unlessAborted } from '../../runtime/time/clock.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { Halt } from '../base/halt.ts';
 import { Uses } from '../base/uses.ts';
@@ -307,7 +307,7 @@ export class RemoteSources {
     if (first === undefined) return;
     const [release, maxAgeMs] = first;
     const { wake, onDue = wake } = this.#options;
-    known.timer = setTimeout(() => onDue(releaseOf(release)), maxAgeMs).unref();
+    known.timer = setTimeout(() => onDue(releaseOf(release)), timerMs(maxAgeMs)).unref();
   }
 
   async #fetch({ remote, latest }: Known, signal: AbortSignal): Promise<NonNullable<Known['latest']>> {

@@ -7,7 +7,7 @@ import { findLive } from '../../kube/find.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { isForbidden, isUnserved, isAlreadyExists } from '../../kube/transport/errors.ts';
 import { Bell } from '../../runtime/time/bell.ts';
-import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
+import { timerMs } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
 import { interruptible } from '../cli/live.ts';
 import { CliProblem } from '../../client/base/problem.ts';
@@ -144,7 +144,7 @@ export class Driver {
   ): Promise<number> {
     const { flags, io } = this.#call;
     const limitMs = flags.timeoutMs ?? Math.max(DEFAULT_TIMEOUT_MS, work.timeoutMs ?? 0);
-    const timeout = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
+    const timeout = AbortSignal.timeout(timerMs(limitMs));
     const controller = this.#controller;
     const rest =
       controller === undefined

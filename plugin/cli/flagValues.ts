@@ -1,5 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import { type CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { timerMs } from '../../runtime/time/clock.ts';
 
 // Checks and converts the value of one flag. Each function throws a CliProblem that names the flag.
 
@@ -71,6 +72,5 @@ export function period(flag: string, value: string | undefined): number | undefi
 function timeOf(value: string | undefined): number | undefined {
   if (value === undefined) return undefined;
   const ms = /^\d{1,9}$/.test(value) ? Number(value) * 1000 : parseDuration(value);
-  // Timers take whole milliseconds.
-  return ms === undefined ? undefined : Math.ceil(ms);
+  return ms === undefined ? undefined : timerMs(ms);
 }

@@ -1,6 +1,5 @@
 import { limitText } from '../../api/duration.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Command } from '../cli/command.ts';
 import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
@@ -25,7 +24,7 @@ export const fleetGate: Command = async (call) => {
     throw usageProblem('--version is required', 'add --version and the version to wait for');
   return await whileConnected(call, async (session, interrupted) => {
     await getNamed(session, RESOURCES.Fleet, name);
-    const timeout = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS));
+    const timeout = AbortSignal.timeout(timeoutMs);
     const signal = AbortSignal.any([interrupted, timeout]);
     let last = 'its state is not known';
     try {

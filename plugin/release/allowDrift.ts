@@ -12,7 +12,6 @@ import type { Release } from '../../api/release.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { despiteConflicts } from '../../kube/transport/errors.ts';
-import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { withMirrors } from '../../client/session/follow.ts';
@@ -145,7 +144,7 @@ async function whenTaken(
           (one) => keyString(one) !== keyString(wanted) || ids.has(allowanceId(one)),
         )
       : (status?.allowedDrift ?? []).some((one) => allowanceId(one) === allowanceId(wanted));
-  const signal = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
+  const signal = AbortSignal.timeout(limitMs);
   return await withMirrors(session, { signal, warn: () => undefined }, async (mirror, changed) => {
     const releases = mirror<Release>(RESOURCES.Release, {
       namespace,

@@ -1,6 +1,5 @@
 import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
-import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
 import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
@@ -31,7 +30,7 @@ export async function followSync(invocation: Invocation): Promise<number> {
       if ((await presenceIn(session, session.namespace)).is === 'unseen') throw notHandled(asked.release);
     }
     const limitMs = flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
-    const timeout = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
+    const timeout = AbortSignal.timeout(limitMs);
     const signal = AbortSignal.any([interrupted, timeout]);
     const follower = new SyncFollower(asked.request.id, asked.release);
     const since = io.now().getTime();

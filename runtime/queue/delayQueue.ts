@@ -1,4 +1,4 @@
-import { type Clock, LONGEST_TIMER_MS, type Timer } from '../time/clock.ts';
+import { type Clock, type Timer, timerMs } from '../time/clock.ts';
 
 /** Delays keys; if a key is added several times, the earliest time wins. */
 export class DelayQueue {
@@ -18,10 +18,7 @@ export class DelayQueue {
     const known = this.#waiting.get(key);
     if (known !== undefined && known.due <= due) return;
     if (known !== undefined) this.#clock.clearTimeout(known.timer);
-    const timer = this.#clock.setTimeout(
-      () => this.#fire(key, due),
-      Math.min(Math.ceil(ms), LONGEST_TIMER_MS),
-    );
+    const timer = this.#clock.setTimeout(() => this.#fire(key, due), timerMs(ms));
     this.#waiting.set(key, { due, timer });
   }
 

@@ -1,7 +1,7 @@
 /** @returns whether the work finished within `ms` milliseconds */
 export async function within(work: Promise<unknown>, ms: number): Promise<boolean> {
   const limit = Promise.withResolvers<boolean>();
-  const timer = setTimeout(() => limit.resolve(false), Math.min(ms, LONGEST_TIMER_MS));
+  const timer = setTimeout(() => limit.resolve(false), timerMs(ms));
   try {
     return await Promise.race([work.then(() => true), limit.promise]);
   } finally {
@@ -26,9 +26,14 @@ export type Random = () => number;
 /** Node fires timers longer than 2^31-1 ms immediately, which would turn a long wait into a busy loop. */
 export const LONGEST_TIMER_MS = 2_147_483_647;
 
+/** A time that a user has chosen, as timers accept it: in whole milliseconds, and at most 24 days. */
+export function timerMs(ms: number): number {
+  return Math.min(Math.ceil(ms), LONGEST_TIMER_MS);
+}
+
 export const systemClock: Clock = {
   now: () => performance.now(),
-  setTimeout: (run, ms) => setTimeout(run, Math.min(ms, LONGEST_TIMER_MS)),
+  setTimeout: (run, ms) => setTimeout(run, timerMs(ms)),
   clearTimeout: (timer) => clearTimeout(timer as NodeJS.Timeout),
 };
 

@@ -240,6 +240,9 @@ describe('flags', () => {
     ['version --request-timeout 5', { requestTimeoutMs: 5000 }],
     ['version --request-timeout 1m30s', { requestTimeoutMs: 90_000 }],
     ['version --request-timeout 0', { requestTimeoutMs: 0 }],
+    // A longer timer would fire at once.
+    ['version --request-timeout 1000h', { requestTimeoutMs: 2 ** 31 - 1 }],
+    ['install --timeout 1000h', { timeoutMs: 2 ** 31 - 1 }],
     [
       'version --kubeconfig k --context c --cluster l --user u',
       { kubeconfig: 'k', context: 'c', cluster: 'l', user: 'u' },
