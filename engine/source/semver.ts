@@ -32,6 +32,12 @@ export function isOutside(version: string, range: string): boolean {
   }
 }
 
+/** False if either is not a version. A release is higher than its prereleases. */
+export function isHigher(one: string, other: string): boolean {
+  const [a, b] = [versionOf(one), versionOf(other)];
+  return a !== null && b !== null && a.compare(b) > 0;
+}
+
 const LEADING_ZEROS = /(?<=(?<![\w.+*-])v?(?:\d+\.){0,2})0+(?=\d)/g;
 const LONG_NUMBER = /\b[1-9]\d{15,19}\b/g;
 

@@ -21,6 +21,7 @@ import type { Command, Invocation } from '../cli/command.ts';
 import { whileConnected } from '../cli/connected.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { isHigher } from '../../engine/source/semver.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { namespaceOfContext, type Session } from '../../client/session/session.ts';
 import { askGrant } from './askGrant.ts';
@@ -117,7 +118,7 @@ function earlier(
       why: ['only an installation by this command can be upgraded'],
       hints: ['to install Convoy: kubectl convoy install', 'to see what is there: kubectl convoy doctor'],
     });
-  if (before !== undefined && isNewer(before.version, CLIENT_VERSION) && !flags.force)
+  if (before !== undefined && isHigher(before.version, CLIENT_VERSION) && !flags.force)
     throw new CliProblem(
       `Convoy ${before.version} is installed, and this plugin is older (${CLIENT_VERSION})`,
       {
@@ -125,10 +126,6 @@ function earlier(
       },
     );
   return before;
-}
-
-function isNewer(one: string, other: string): boolean {
-  return one.localeCompare(other, 'en', { numeric: true }) > 0;
 }
 
 /** The settings from the flags, else those of the installation, else the defaults. */

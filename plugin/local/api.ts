@@ -7,6 +7,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS as CRDS } from '../../kube/resource.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
+import { isHigher } from '../../engine/source/semver.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { applyObjects, conflictsOf, isEstablished, untilObjects } from '../install/objects.ts';
 import { shippedManifests, SHIPPED_DIGEST } from '../../client/base/shipped.ts';
@@ -42,10 +43,7 @@ function markOf({ metadata }: KubeObject): string {
 
 function isOfLaterVersion({ metadata }: KubeObject): boolean {
   const [version = '', , generation] = (metadata.annotations?.[PREPARED_FOR] ?? '').split(' ');
-  return (
-    Number(generation) === metadata.generation &&
-    version.localeCompare(CLIENT_VERSION, 'en', { numeric: true }) > 0
-  );
+  return Number(generation) === metadata.generation && isHigher(version, CLIENT_VERSION);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isOutside, newest } from '../../../../engine/source/semver.ts';
+import { isHigher, isOutside, newest } from '../../../../engine/source/semver.ts';
 
 test.each([
   ['^1.0', '1.0.0 1.1.0_build.7 2.0.0', '1.1.0_build.7'],
@@ -37,4 +37,15 @@ test.each(['one', '!=one', '>=1 || two'])('%s is no range', (range) => {
 
 test('No chart is refused for a range with leading zeros', () => {
   expect(isOutside('23.1.0', '>=24.04')).toBe(false);
+});
+
+test.each([
+  ['0.10.0', '0.9.0', true],
+  ['1.0.0', '1.0.0-rc.1', true],
+  ['1.0.0-rc.1', '1.0.0', false],
+  ['1.0.0-rc.10', '1.0.0-rc.9', true],
+  ['1.0.0+build.2', '1.0.0', false],
+  ['', '1.0.0', false],
+])('%s is higher than %s: %s', (one, other, expected) => {
+  expect(isHigher(one, other)).toBe(expected);
 });
