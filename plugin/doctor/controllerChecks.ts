@@ -115,9 +115,11 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
   'clock of the controller': ({ leases }) => {
     for (const lease of leases) {
       const { spec } = lease;
-      const written = managedFieldsOf(lease).map(({ time = '' }) => Date.parse(time));
+      const written = managedFieldsOf(lease).flatMap(({ time }) =>
+        time === undefined ? [] : Date.parse(time),
+      );
       const ahead = Date.parse(spec?.renewTime ?? '') - Math.max(...written);
-      if (Math.abs(ahead) > CLOCK_MS)
+      if (written.length > 0 && Math.abs(ahead) > CLOCK_MS)
         return warning(
           `the clock of the controller is ${span(Math.abs(ahead))} ${ahead > 0 ? 'ahead' : 'behind'}`,
           [
