@@ -1,6 +1,5 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
 import { usageProblem } from '../../client/base/problem.ts';
 import { listenAt } from '../../runtime/web/listen.ts';
 import type { Access } from './access.ts';
@@ -24,7 +23,7 @@ const HEADERS = {
   'cache-control': 'no-store',
 };
 const FIRST_PORT = 8900;
-/** Bytes of a request. */
+/** Characters of a request. */
 const MAX_BODY = 64 * 1024;
 
 /** Listens on 127.0.0.1 only. @param wanted exactly this port; by default 8900 or the next free one */
@@ -103,9 +102,13 @@ async function withoutToken(
 
 /** @throws RangeError if it is too long */
 export async function bodyOf(request: IncomingMessage): Promise<string> {
-  if (Number(request.headers['content-length'] ?? 0) > MAX_BODY)
-    throw new RangeError('the request is too long');
-  return await text(request);
+  let body = '';
+  // The connection stays open for the answer.
+  for await (const part of request.setEncoding('utf8').iterator({ destroyOnReturn: false })) {
+    body += String(part);
+    if (body.length > MAX_BODY) throw new RangeError('the request is too long');
+  }
+  return body;
 }
 
 export function sendJson(response: ServerResponse, value: unknown): void {

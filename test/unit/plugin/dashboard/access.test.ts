@@ -13,3 +13,13 @@ test('a code is exchanged for the token once', async () => {
   expect([first.status, await first.text()]).toEqual([200, access.token]);
   expect((await login(code)).status).toBe(401);
 });
+
+test('a long request is refused, also if it does not state its length', async () => {
+  const server = await serve({ files: {}, data: {} }, new Access(), 0);
+  onTestFinished(() => void server.close());
+  const body = new Blob(['x'.repeat(65 * 1024)]).stream();
+  const url = `http://127.0.0.1:${portOf(server)}/api/login`;
+  expect(await (await fetch(url, { method: 'POST', body, duplex: 'half' })).text()).toBe(
+    'the request is too long',
+  );
+});
