@@ -13,6 +13,12 @@ const NO_FILES = ':4';
 /** Tells the shell to offer file names (cobra's ShellCompDirectiveDefault). */
 const FILES = ':0';
 const FILE_FLAGS: readonly string[] = ['filename', 'rules', 'kubeconfig', 'values'];
+/** What the NAME after a noun is, unless it is a Release. */
+const KINDS: Readonly<Record<string, keyof typeof RESOURCES>> = {
+  cluster: 'Cluster',
+  fleet: 'Fleet',
+  set: 'ReleaseSet',
+};
 
 /**
  * Prints the completions of a command line in the format of cobra's `__complete`, for `kubectl_complete-convoy`.
@@ -100,7 +106,7 @@ async function namesFor({ path, flags: own }: Verb, { flags = {} }: Typed, { env
     const given = readFlags(flags, own);
     return await withSession({ ...given, requestTimeoutMs: PATIENCE_MS }, env, async (session) => {
       const { client, namespace } = session;
-      const resource = path[0] === 'cluster' ? RESOURCES.Cluster : RESOURCES.Release;
+      const resource = RESOURCES[KINDS[path[0]] ?? 'Release'];
       const { items } = await client.listAll(resource, { namespace, metadataOnly: true });
       return items.map(({ metadata }) => metadata.name).sort();
     });

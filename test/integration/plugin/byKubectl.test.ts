@@ -29,7 +29,7 @@ it('kubectl runs the plugin and returns its exit code', async () => {
   });
 });
 
-it('kubectl completes commands and the names of Releases and Clusters', async () => {
+it('kubectl completes commands and the names of the kind that a command is about', async () => {
   await createHandmade(cluster.api, { namespace: namespace(), name: 'shop' });
   await createHandmade(cluster.api, { namespace: namespace(), name: 'web' });
   expect(await offered('release', 'his')).toEqual(['history', ':4']);
@@ -41,5 +41,15 @@ it('kubectl completes commands and the names of Releases and Clusters', async ()
     metadata: { name: 'prod' },
   });
   expect(await offered('cluster', 'waves', '-n', namespace(), '')).toEqual(['prod', ':4']);
+  await cluster.api.must('POST', resourcePath(RESOURCES.Fleet, namespace()), {
+    apiVersion: API_VERSION,
+    kind: 'Fleet',
+    metadata: { name: 'kura' },
+    spec: {
+      members: { apiVersion: API_VERSION, kind: 'Release', selector: { matchLabels: { app: 'kura' } } },
+    },
+  });
+  expect(await offered('fleet', 'pause', '-n', namespace(), '')).toEqual(['kura', ':4']);
+  expect(await offered('set', 'status', '-n', namespace(), '')).toEqual([':4']);
   expect(await offered('release', 'status', '--as', 'nobody', '-n', namespace(), '')).toEqual([':4']);
 });
