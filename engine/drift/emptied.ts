@@ -2,8 +2,8 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { escapedKey, valueAt } from '../objects/pointer.ts';
 import { isMap, omit } from '../objects/value.ts';
-import { type FieldSet, union, without } from './fieldSet.ts';
-import { type ManagedFields, managedFieldsOf } from './mark.ts';
+import { without } from './fieldSet.ts';
+import { fieldsOf, type ManagedFields, managedFieldsOf } from './mark.ts';
 
 // Server-side apply fails at blanks in custom resources. A map that loses its last entry becomes null, which most schemas reject, a list
 // disappears, and a null does not remove a map that has defaults.
@@ -36,10 +36,6 @@ export function likeApply(
     },
   );
   return { patch, owners };
-}
-
-function fieldsOf(entries: readonly ManagedFields[]): FieldSet {
-  return entries.map(({ fieldsV1 = {} }) => fieldsV1).reduce(union, {});
 }
 
 /** Adds the empty lists and nulls of the manifest, which have no owner. */

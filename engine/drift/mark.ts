@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { KubeObject } from '../../api/object.ts';
 import { listAt, podSpecPath } from '../objects/podSpec.ts';
 import { textAt } from '../objects/pointer.ts';
-import { fieldPaths, type FieldSet } from './fieldSet.ts';
+import { fieldPaths, type FieldSet, union } from './fieldSet.ts';
 
 /** An entry of an object's managedFields. */
 export interface ManagedFields {
@@ -53,9 +53,15 @@ export function appliedAt(object: KubeObject, manager: string): number {
 }
 
 export function appliedBy(object: KubeObject, manager: string): ManagedFields | undefined {
-  return managedFieldsOf(object).find(
-    (entry) => entry.manager === manager && entry.operation === 'Apply' && !entry.subresource,
-  );
+  return managedFieldsOf(object).find((entry) => isOwn(entry, manager));
+}
+
+export function isOwn(entry: ManagedFields, manager: string): boolean {
+  return entry.manager === manager && entry.operation === 'Apply' && !entry.subresource;
+}
+
+export function fieldsOf(entries: readonly ManagedFields[]): FieldSet {
+  return entries.map(({ fieldsV1 = {} }) => fieldsV1).reduce(union, {});
 }
 
 /**

@@ -4,7 +4,7 @@ import { RELEASE_LABEL } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import { groupKindOf, type KubeObject } from '../../api/object.ts';
 import { type FieldSet, minus, union, within, without } from './fieldSet.ts';
-import { type ManagedFields, managedFieldsOf } from './mark.ts';
+import { appliedBy, fieldsOf, type ManagedFields, managedFieldsOf } from './mark.ts';
 import { managersOfPartial } from '../objects/otherAnnotations.ts';
 import { jsonIn } from '../../api/json.ts';
 
@@ -58,7 +58,7 @@ export function takenOver(
   isTaken = (entry: ManagedFields): boolean => !sparesKubectl || isOfTool(entry),
 ): ManagedFields[] | undefined {
   const entries = managedFieldsOf(object);
-  const own = entries.find((entry) => isOwn(entry, manager));
+  const own = appliedBy(object, manager);
   if (own === undefined) return undefined;
   const predecessors = entries.flatMap((entry) => {
     const found = isTaken(entry) ? predecessorIn(object, entry) : undefined;
@@ -81,10 +81,9 @@ export function takenOverAhead(
   { manager, apiVersion }: { manager: string; apiVersion: string },
   sparesKubectl = false,
 ): ManagedFields[] | undefined {
-  const entries = managedFieldsOf(live);
-  if (entries.some((entry) => isOwn(entry, manager))) return undefined;
+  if (appliedBy(live, manager) !== undefined) return undefined;
   const own = { manager, operation: 'Apply', apiVersion, fieldsType: 'FieldsV1' };
-  const metadata = { ...live.metadata, managedFields: [...entries, own] };
+  const metadata = { ...live.metadata, managedFields: [...managedFieldsOf(live), own] };
   return takenOver({ ...live, metadata }, manager, sparesKubectl);
 }
 
@@ -96,7 +95,7 @@ export function withEditsTaken(
   editsOf = (entry: ManagedFields): FieldSet | undefined => (isByHand(entry) ? entry.fieldsV1 : undefined),
 ): ManagedFields[] | undefined {
   const entries = managedFieldsOf(live);
-  const own = entries.find((entry) => isOwn(entry, manager));
+  const own = appliedBy(live, manager);
   const edits = entries
     .filter((entry) => entry.apiVersion === own?.apiVersion)
     .flatMap((entry) => paths.flatMap((path) => partAt(editsOf(entry) ?? {}, path) ?? []));
@@ -153,7 +152,7 @@ function isEmptyMetadata(element: string, below: FieldSet): boolean {
  */
 export function withoutShared(object: KubeObject, manager: string): ManagedFields[] | undefined {
   const entries = managedFieldsOf(object);
-  const own = entries.find((entry) => isOwn(entry, manager));
+  const own = appliedBy(object, manager);
   if (own?.fieldsV1 === undefined) return undefined;
   const { apiVersion, fieldsV1 } = own;
   const left = entries.map((entry) =>
@@ -192,18 +191,12 @@ export function afterTakeOver(object: KubeObject): KubeObject {
     .map(({ manager, operation, fieldsV1 = {} }) =>
       operation === 'Apply' || manager === 'kubectl-edit' ? fieldsV1 : (within(fieldsV1, sent) ?? {}),
     );
-  const kept = entries
-    .flatMap((entry) => (isHanded(entry) ? restOf(entry, object) : [entry]))
-    .map(({ fieldsV1 = {} }) => fieldsV1);
-  return without(object, handed.reduce(union, {}), kept.reduce(union, {})) as KubeObject;
+  const kept = entries.flatMap((entry) => (isHanded(entry) ? restOf(entry, object) : [entry]));
+  return without(object, handed.reduce(union, {}), fieldsOf(kept)) as KubeObject;
 }
 
 export function isOfTool({ manager = '' }: ManagedFields): boolean {
   return TOOLS.includes(manager);
-}
-
-export function isOwn(entry: ManagedFields, manager: string): boolean {
-  return entry.manager === manager && entry.operation === 'Apply' && !entry.subresource;
 }
 
 /** Programs that contain Helm write under their own names, some with their version. Before 3.7, Helm had the name of any Go program. */

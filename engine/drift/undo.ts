@@ -1,9 +1,9 @@
 import type { KubeObject } from '../../api/object.ts';
 import { valueAt } from '../objects/pointer.ts';
 import { sameJson } from '../objects/value.ts';
-import { type FieldSet, isLeaf, minus, union, without } from './fieldSet.ts';
-import { type ManagedFields, managedFieldsOf } from './mark.ts';
-import { isByHand, isOwn, withEditsTaken } from './takeOver.ts';
+import { type FieldSet, isLeaf, minus, without } from './fieldSet.ts';
+import { fieldsOf, isOwn, type ManagedFields, managedFieldsOf } from './mark.ts';
+import { isByHand, withEditsTaken } from './takeOver.ts';
 
 /**
  * Moves the fields of a template that `kubectl rollout undo` has brought back to the manager, whose own would be mixed with them.
@@ -61,8 +61,4 @@ export function withoutUndone(live: KubeObject, manager: string): KubeObject {
   const owners = withUndoTaken(live, manager) ?? [];
   const kept = [...managedFieldsOf(live).filter(isMine), ...owners.filter((entry) => !isMine(entry))];
   return without(live, fieldsOf(owners.filter(isMine)), fieldsOf(kept)) as KubeObject;
-}
-
-function fieldsOf(entries: readonly ManagedFields[]): FieldSet {
-  return entries.reduce<FieldSet>((sum, { fieldsV1 = {} }) => union(sum, fieldsV1), {});
 }
