@@ -4,7 +4,7 @@ import { MEMBERS_PER_SHARD } from '../../api/limits.ts';
 import { isNew, lacks, type Member } from './members/member.ts';
 import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
 import { partsWith, recorderOf, updatesByKey } from './state/records.ts';
-import { Versions } from './state/versions.ts';
+import { versionFor } from './state/versions.ts';
 import { canaryOf, isProven } from './evidence/canary.ts';
 import { isLive } from './members/updates.ts';
 import { selectingWaveOf } from './members/waves.ts';
@@ -19,13 +19,13 @@ export function joinWaves(situation: Situation): Write[] | undefined {
   if (rollout === undefined || !isActive(rollout)) return undefined;
   const unknown = members.filter(({ uid }) => !updateOf.has(uid));
   if (unknown.length === 0) return undefined;
-  const versions = new Versions(situation);
   const { attempt = 1, state } = rollout.status ?? {};
   // The resume of this pause is no decision about a member that joins now.
   const recordOf = recorderOf(situation, state === 'Paused' ? attempt + 1 : attempt);
   const waveOf = placerOf(situation, rollout);
   const placed = unknown.flatMap((found) => {
-    const member = isNew(found, now) ? { ...found, version: versions.of(found) ?? found.version } : found;
+    const version = isNew(found, now) ? versionFor(situation, found) : undefined;
+    const member = version === undefined ? found : { ...found, version };
     const wave = waveOf(member);
     if (wave === undefined) return [];
     const record = recordOf(member);

@@ -10,7 +10,7 @@ import { accountOf, placeOf } from '../../engine/fleet/members/member.ts';
 import { hasRights, isSelected, keeperOf } from '../../engine/fleet/members/membership.ts';
 import { currentRollout } from '../../engine/fleet/state/situation.ts';
 import { type Update, updatesOf } from '../../engine/fleet/members/updates.ts';
-import { Versions } from '../../engine/fleet/state/versions.ts';
+import { versionFor } from '../../engine/fleet/state/versions.ts';
 import { planWaves } from '../../engine/fleet/members/waves.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -86,8 +86,8 @@ export class FleetCache {
 
   /** @returns undefined if the Fleet leaves the version to this new member */
   versionOf(fleet: Fleet, member: KubeObject): string | undefined {
-    const versions = new Versions({ fleet, ...this.#recordsOf(fleet), updateOf: new Map() });
-    return versions.of({ uid: '', account: accountOf(member, fleet.spec) });
+    const situation = { fleet, ...this.#recordsOf(fleet), updateOf: new Map() };
+    return versionFor(situation, { uid: '', account: accountOf(member, fleet.spec) });
   }
 
   /** The members of the last rollout; undefined if an edited Fleet may have others, or if that was not for all. */

@@ -1,54 +1,46 @@
-import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { Member } from '../members/member.ts';
 import { currentRollout, type Situation } from './situation.ts';
-import type { Update } from '../members/updates.ts';
 import { isProven } from '../evidence/canary.ts';
 
-/** Which version a member has to have (docs/guides/fleet-members.md, "Versions of members"). */
-export class Versions {
-  readonly #fleet: Fleet;
-  readonly #rollout: FleetRollout | undefined;
-  readonly #updates: readonly Update[];
-  readonly #byMember: ReadonlyMap<string, Update>;
-
-  constructor(situation: Pick<Situation, 'fleet' | 'rollouts' | 'updates' | 'updateOf'>) {
-    this.#fleet = situation.fleet;
-    this.#rollout = currentRollout(situation);
-    this.#updates = situation.updates;
-    this.#byMember = situation.updateOf;
+/**
+ * Which version a member has to have (docs/guides/fleet-members.md, "Versions of members").
+ * @returns undefined if the Fleet leaves the version to the member
+ */
+export function versionFor(
+  situation: Pick<Situation, 'fleet' | 'rollouts' | 'updates' | 'updateOf'>,
+  { uid, account }: Pick<Member, 'uid' | 'account'>,
+): string | undefined {
+  const rollout = currentRollout(situation);
+  if (rollout === undefined) {
+    const { version, members } = situation.fleet.status ?? {};
+    return members?.total === 0 ? version : undefined;
   }
+  const update = situation.updateOf.get(uid);
+  if (update === undefined) return ofNewMember(situation, rollout, account);
+  return update.record.state === 'Waiting' ? update.record.from : rollout.spec.version;
+}
 
-  /** @returns undefined if the Fleet leaves the version to the member */
-  of({ uid, account }: Pick<Member, 'uid' | 'account'>): string | undefined {
-    const rollout = this.#rollout;
-    if (rollout === undefined) {
-      const { version, members } = this.#fleet.status ?? {};
-      return members?.total === 0 ? version : undefined;
-    }
-    const update = this.#byMember.get(uid);
-    if (update === undefined) return this.#ofNewMember(rollout, account);
-    return update.record.state === 'Waiting' ? update.record.from : rollout.spec.version;
-  }
+/** A new member gets what its account runs. */
+function ofNewMember(
+  { fleet, updates }: Pick<Situation, 'fleet' | 'updates'>,
+  rollout: FleetRollout,
+  account: string,
+): string | undefined {
+  const { currentVersion, completedVersions = [] } = fleet.status ?? {};
+  const others = updates.filter(({ record }) => record.account === account);
+  const wave = others[0]?.wave ?? rollout.spec.waves.length - 1;
+  const { version, joining = false } = rollout.spec;
+  if (joining || hasCompleted(rollout, wave)) return version;
+  // The Fleet was created together with its members.
+  if (currentVersion === undefined && updates.every(({ record }) => record.from === version)) return version;
+  const before = mostCommon(others.flatMap(({ record }) => record.from ?? []));
+  return before !== undefined && completedVersions.includes(before) ? before : currentVersion;
+}
 
-  /** A new member gets what its account runs. */
-  #ofNewMember(rollout: FleetRollout, account: string): string | undefined {
-    const { currentVersion, completedVersions = [] } = this.#fleet.status ?? {};
-    const others = this.#updates.filter(({ record }) => record.account === account);
-    const wave = others[0]?.wave ?? rollout.spec.waves.length - 1;
-    const { version, joining = false } = rollout.spec;
-    if (joining || this.#hasCompleted(rollout, wave)) return version;
-    // The Fleet was created together with its members.
-    if (currentVersion === undefined && this.#updates.every(({ record }) => record.from === version))
-      return version;
-    const before = mostCommon(others.flatMap(({ record }) => record.from ?? []));
-    return before !== undefined && completedVersions.includes(before) ? before : currentVersion;
-  }
-
-  #hasCompleted(rollout: FleetRollout, wave: number): boolean {
-    const { state, wave: current = 0 } = rollout.status ?? {};
-    return state === 'Completed' || (wave < current && isProven(rollout));
-  }
+function hasCompleted(rollout: FleetRollout, wave: number): boolean {
+  const { state, wave: current = 0 } = rollout.status ?? {};
+  return state === 'Completed' || (wave < current && isProven(rollout));
 }
 
 export function mostCommon(values: readonly string[]): string | undefined {

@@ -5,7 +5,7 @@ import { isNew, type Member } from '../members/member.ts';
 import type { Memory, Remembered } from '../evidence/memory.ts';
 import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
 import { attemptId, isCarried, isUnderWay, type Update } from '../members/updates.ts';
-import { Versions } from './versions.ts';
+import { versionFor } from './versions.ts';
 
 /** Members that are written in one tick. */
 const MAX_WRITES = 200;
@@ -18,7 +18,6 @@ const CONTESTED_MS = 10 * 60_000;
  */
 export function writeMembers(situation: Situation): { writes: Write[]; memory: Memory } {
   const { members, upMs, updateOf, now } = situation;
-  const versions = new Versions(situation);
   const rollout = currentRollout(situation);
   const open =
     rollout && isActive(rollout) && windowOf(situation, rollout) === undefined ? rollout : undefined;
@@ -46,7 +45,7 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
     }
     const isStarting = (update?.record.state ?? 'Waiting') === 'Waiting' && isNew(member, now);
     if (!isStarting && (update === undefined || open === undefined || isUnreached(update, open))) continue;
-    const version = versions.of(member);
+    const version = versionFor(situation, member);
     if (version === undefined || version === member.version) continue;
     const { write, after } = correct(member, version, known, upMs);
     if (write !== undefined) writes.push(write);

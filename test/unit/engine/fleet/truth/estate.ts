@@ -1,7 +1,7 @@
 import type { FleetSpec } from '../../../../../api/fleet/fleet.ts';
 import { type Member, memberOf } from '../../../../../engine/fleet/members/member.ts';
 import { situationOf } from '../../../../../engine/fleet/state/situation.ts';
-import { Versions } from '../../../../../engine/fleet/state/versions.ts';
+import { versionFor } from '../../../../../engine/fleet/state/versions.ts';
 import type { MemberChange } from '../../../../../engine/members/adapter.ts';
 import { wantsPodsReplaced } from '../../../../../engine/fleet/members/membership.ts';
 import { FleetServer } from '../server.ts';
@@ -41,7 +41,7 @@ export class Estate extends FleetServer {
   create(name: string): Instance {
     this.instances.delete(name);
     const account = name.split('-')[0] ?? '';
-    const version = new Versions(situationOf(this.observe())).of({ uid: '', account }) ?? FIRST;
+    const version = versionFor(situationOf(this.observe()), { uid: '', account }) ?? FIRST;
     const instance = new Instance(name, version, this.physics);
     this.instances.set(name, instance);
     return instance;
