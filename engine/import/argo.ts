@@ -1,5 +1,5 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
-import { isMap } from '../objects/value.ts';
+import { isMap, mapTexts } from '../objects/value.ts';
 import { APPLICATIONS, argoContent } from './argoSource.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
@@ -246,20 +246,13 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
 
 /** @param unknown receives the expressions that have no value */
 function filled(template: unknown, element: Record<string, unknown>, unknown: Set<string>): unknown {
-  if (Array.isArray(template)) return template.map((item) => filled(item, element, unknown));
-  if (isMap(template))
-    return Object.fromEntries(
-      Object.entries(template).map(([key, value]) => [
-        filled(key, element, unknown) as string,
-        filled(value, element, unknown),
-      ]),
-    );
-  if (typeof template !== 'string') return template;
-  return template.replaceAll(PLACEHOLDER, (found, expression?: string) => {
-    const value = textIn(element, expression);
-    if (value === undefined) unknown.add(found);
-    return value ?? found;
-  });
+  return mapTexts(template, (text) =>
+    text.replaceAll(PLACEHOLDER, (found, expression?: string) => {
+      const value = textIn(element, expression);
+      if (value === undefined) unknown.add(found);
+      return value ?? found;
+    }),
+  );
 }
 
 /** The value of an expression such as `name` or `.cluster.name`. */

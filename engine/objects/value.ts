@@ -102,3 +102,13 @@ export function omit<T extends object, Field extends keyof T>(object: T, ...fiel
   const kept = Object.entries(object).filter(([field]) => !fields.includes(field as Field));
   return Object.fromEntries(kept) as Omit<T, Field>;
 }
+
+/** Changes each text in a value, including the keys of maps. */
+export function mapTexts<T>(value: T, change: (text: string) => string): T {
+  if (typeof value === 'string') return change(value) as T;
+  if (Array.isArray(value)) return value.map((item: unknown) => mapTexts(item, change)) as T;
+  if (!isMap(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, entry]) => [change(key), mapTexts(entry, change)]),
+  ) as T;
+}

@@ -4,6 +4,7 @@ import { DEFAULTS, MAX_ELEMENTS } from '../../api/limits.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetSpec, SetGenerator } from '../../api/set.ts';
+import { merge } from '../chart/helmRecord.ts';
 import { isMap } from '../objects/value.ts';
 import { HELD } from '../revisions/revision.ts';
 import { compileTemplate, compileValue, ExpansionError, type Template, type Variables } from './template.ts';
@@ -153,10 +154,11 @@ function releaseOf(
   { variables, names }: Row,
 ): Release | undefined {
   if (compiled.where?.(variables) === false) return undefined;
-  const values = compiled.overrides.reduce((before, override) => {
-    const known = { ...variables, values: before };
-    return override.when(known) === true ? mergedValues(before, override.values(known)) : before;
-  }, compiled.values(variables));
+  let values = compiled.values(variables) as Variables;
+  for (const override of compiled.overrides) {
+    const known = { ...variables, values };
+    if (override.when(known) === true) values = merge(values, override.values(known) as Variables);
+  }
   const { metadata, spec } = compiled.template({ ...variables, values }) as Pick<
     Release,
     'metadata' | 'spec'
@@ -196,12 +198,3 @@ function releaseOf(
 }
 
 const NAME = /^[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?$/;
-
-function mergedValues(base: unknown, over: unknown): unknown {
-  if (!isMap(base) || !isMap(over)) return over;
-  const merged = Object.entries(over).map(([key, value]) => [
-    key,
-    mergedValues(Object.hasOwn(base, key) ? base[key] : undefined, value),
-  ]);
-  return { ...base, ...Object.fromEntries(merged) };
-}

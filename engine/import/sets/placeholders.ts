@@ -1,4 +1,4 @@
-import { isMap } from '../../objects/value.ts';
+import { mapTexts } from '../../objects/value.ts';
 import { celOf, fromFastTemplate, fromGoTemplate, type Parameters, quoted, type Text } from './goTemplate.ts';
 
 const PLACEHOLDER = /\{\{(.*?)\}\}/gs;
@@ -92,13 +92,4 @@ export class Placeholders {
       }),
     );
   }
-}
-
-function mapTexts<T>(value: T, change: (text: string) => string): T {
-  if (typeof value === 'string') return change(value) as T;
-  if (Array.isArray(value)) return value.map((item: unknown) => mapTexts(item, change)) as T;
-  if (!isMap(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, entry]) => [change(key), mapTexts(entry, change)]),
-  ) as T;
 }
