@@ -1,11 +1,10 @@
 import { posix } from 'node:path';
 import type { ChartDependency } from '../../api/release.ts';
-import { problem, RenderError } from '../objects/errors.ts';
+import { problem, type RenderError, unlessInvalid } from '../objects/errors.ts';
 import { isMap, isRawNumber } from '../objects/value.ts';
 import type { SourceFile } from '../source/files.ts';
 import { textOf } from './chart.ts';
-import { parseYaml } from '../yaml/yaml.ts';
-import { RENDER_LIMITS } from '../objects/limits.ts';
+import { parseValues } from '../yaml/yaml.ts';
 import { isOutside } from '../source/semver.ts';
 import { relativePath } from '../source/paths.ts';
 
@@ -169,14 +168,9 @@ export function notAvailable(
 }
 
 function fieldsOf(file: SourceFile | undefined): Record<string, unknown> {
-  try {
-    const value = parseYaml(textOf(file), file?.path ?? '', { ...RENDER_LIMITS, isLenient: true })[0]?.value;
-    return isMap(value) ? value : {};
-  } catch (error) {
-    // helm reports it.
-    if (error instanceof RenderError) return {};
-    throw error;
-  }
+  // helm reports an error.
+  const [value] = unlessInvalid(() => parseValues(textOf(file))) ?? [];
+  return isMap(value) ? value : {};
 }
 
 function textIn(value: unknown): string {

@@ -63,3 +63,13 @@ export function problem(where: string, what: string, remedy: string): RenderErro
 export function tooLarge(where: string, what: string, remedy: string): RenderError {
   return new RenderError([{ where, what, remedy, isTooLarge: true }]);
 }
+
+/** @returns undefined in place of a RenderError, for input whose errors are reported elsewhere */
+export function unlessInvalid<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof RenderError) return undefined;
+    throw error;
+  }
+}

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { RenderError } from '../objects/errors.ts';
+import { unlessInvalid } from '../objects/errors.ts';
 import { manifestText } from '../source/encoding.ts';
 import type { SourceFile } from '../source/files.ts';
 import { leadsUp, relativePath } from '../source/paths.ts';
@@ -19,19 +19,13 @@ export function withRealReferences(file: SourceFile, realPath: (path: string) =>
     const isSame = !leadsUp(posix.normalize(text)) || realPath(posix.join(folder, text)) === realPath(target);
     return isSame ? text : relativePath(folder, target);
   };
-  try {
-    const text = manifestText(file.content);
-    const moved = referencesOf(parseKustomization(text, file.path)).filter(
-      (one) => corrected(one) !== one.text,
-    );
-    if (moved.length === 0) return file;
-    // The rest of the text stays, since variables are replaced in it.
-    const choices = moved.map((one) => one.text.replaceAll(/[^\w/]/g, '\\$&')).join('|');
-    const anyOf = new RegExp(String.raw`(?<=[\s"'[,=])(?:${choices})(?=[\s"'\],}]|$)`, 'g');
-    return { ...file, content: text.replaceAll(anyOf, (found) => corrected({ text: found })) };
-  } catch (error) {
-    // The render reports it.
-    if (error instanceof RenderError) return file;
-    throw error;
-  }
+  const text = manifestText(file.content);
+  // The render reports an error.
+  const kustomization = unlessInvalid(() => parseKustomization(text, file.path)) ?? {};
+  const moved = referencesOf(kustomization).filter((one) => corrected(one) !== one.text);
+  if (moved.length === 0) return file;
+  // The rest of the text stays, since variables are replaced in it.
+  const choices = moved.map((one) => one.text.replaceAll(/[^\w/]/g, '\\$&')).join('|');
+  const anyOf = new RegExp(String.raw`(?<=[\s"'[,=])(?:${choices})(?=[\s"'\],}]|$)`, 'g');
+  return { ...file, content: text.replaceAll(anyOf, (found) => corrected({ text: found })) };
 }

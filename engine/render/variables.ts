@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
 import { objectFindings } from '../objects/kubeObject.ts';
-import { type Problems, RenderError, tooLarge } from '../objects/errors.ts';
+import { type Problems, tooLarge, unlessInvalid } from '../objects/errors.ts';
 import { countLines, quote } from '../objects/syntax.ts';
 import { isMap } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
@@ -129,16 +129,11 @@ function replaced(
 
 function isDisabled(document: string, path: string, leaveOut: readonly Tool[] = []): boolean {
   if (!document.includes(SUBSTITUTE) && (leaveOut.length === 0 || !document.includes('${'))) return false;
-  try {
-    const value = parseYaml(document, path)[0]?.value;
-    if (objectFindings(value).length === 0 && leaveOut.some((tool) => isOf(tool, value as KubeObject)))
-      return true;
-    return isMap(value) && keepsItsText(value['metadata']);
-  } catch (error) {
-    // It may only be valid with its variables replaced.
-    if (error instanceof RenderError) return false;
-    throw error;
-  }
+  // It may only be valid with its variables replaced.
+  const value = unlessInvalid(() => parseYaml(document, path)[0]?.value);
+  if (objectFindings(value).length === 0 && leaveOut.some((tool) => isOf(tool, value as KubeObject)))
+    return true;
+  return isMap(value) && keepsItsText(value['metadata']);
 }
 
 function undefinedName(name: string): Finding {

@@ -1,6 +1,6 @@
 import { secretsIn, withValuesAt } from '../../engine/import/secrets.ts';
 import { jsonAsYaml } from '../../engine/objects/canonical.ts';
-import { RenderError } from '../../engine/objects/errors.ts';
+import { unlessInvalid } from '../../engine/objects/errors.ts';
 import { masked } from '../../engine/render/job.ts';
 import { parseValues } from '../../engine/yaml/yaml.ts';
 
@@ -9,7 +9,8 @@ import { parseValues } from '../../engine/yaml/yaml.ts';
  * that a diff is about.
  */
 export function passwordsIn(text: string): { passwords: string[]; masked: () => string } {
-  const documents = documentsOf(text);
+  // It is helm that decides whether a file is valid.
+  const documents = unlessInvalid(() => parseValues(text)) ?? [];
   const passwords: string[] = [];
   const others = withValuesAt(documents, secretsIn(documents, { showsSecrets: false }), (value) => {
     if (typeof value !== 'string') return value;
@@ -17,14 +18,4 @@ export function passwordsIn(text: string): { passwords: string[]; masked: () => 
     return masked(value);
   }) as unknown[];
   return { passwords, masked: () => others.map(jsonAsYaml).join('\n---\n') };
-}
-
-/** It is helm that decides whether a file is valid. */
-function documentsOf(text: string): unknown[] {
-  try {
-    return parseValues(text);
-  } catch (error) {
-    if (error instanceof RenderError) return [];
-    throw error;
-  }
 }

@@ -1,5 +1,5 @@
 import type { Content } from '../../api/release.ts';
-import { problem, RenderError } from '../../engine/objects/errors.ts';
+import { problem, unlessInvalid } from '../../engine/objects/errors.ts';
 import { safePath, type SourceFile, YAML_FILE } from '../../engine/source/files.ts';
 import type { Gap } from '../../engine/source/gaps.ts';
 import { relativePath } from '../../engine/source/paths.ts';
@@ -46,13 +46,10 @@ function isOfAnotherTool(path: string, file: SourceFile): boolean {
   if (!/(?:^|\/)\./.test(path)) return false;
   const text = manifestText(file.content);
   if (!/apiVersion|kind["']?\s*:/.test(text)) return true;
-  try {
-    return parseYaml(text, path).every(
-      ({ value }) => isMap(value) && value['apiVersion'] === undefined && value['kind'] === undefined,
-    );
-  } catch (error) {
-    // The render reports it.
-    if (error instanceof RenderError) return false;
-    throw error;
-  }
+  const documents = unlessInvalid(() => parseYaml(text, path));
+  // The render reports the error.
+  if (documents === undefined) return false;
+  return documents.every(
+    ({ value }) => isMap(value) && value['apiVersion'] === undefined && value['kind'] === undefined,
+  );
 }
