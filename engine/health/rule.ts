@@ -235,13 +235,7 @@ export function describeTarget({ group, version, kind, name, namespace }: RuleTa
 /** Whether the target of a rule matches an object. */
 function isFor(target: RuleTarget, { apiVersion, kind, metadata }: KubeObject): boolean {
   if (target.kind !== kind) return false;
-  const { version = versionOf(apiVersion), name = metadata.name, namespace = metadata.namespace } = target;
-  return (
-    target.group === groupOf(apiVersion) &&
-    version === versionOf(apiVersion) &&
-    name === metadata.name &&
-    namespace === metadata.namespace
-  );
+  return covers(target, { ...metadata, group: groupOf(apiVersion), version: versionOf(apiVersion), kind });
 }
 
 /** Whether `target` matches every object that `other` matches. */

@@ -355,9 +355,8 @@ export class Stage {
   }
 
   #want(origin: Origin, path: string, staged: string, field: string): void {
-    const wanted = this.#wanted.get(origin) ?? new Map<string, { path: string; field: string }>();
+    const wanted = this.#wanted.getOrInsertComputed(origin, () => new Map());
     if (field !== '' || !wanted.has(staged)) wanted.set(staged, { path, field });
-    this.#wanted.set(origin, wanted);
     if (origin === this.#own) this.ownPaths.add(path);
   }
 

@@ -1,4 +1,5 @@
 import { DEFAULTS } from '../../api/limits.ts';
+import { apiVersionOf } from '../../api/object.ts';
 import type { Content, Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import { flagsOf } from '../../engine/chart/assignments.ts';
@@ -98,13 +99,11 @@ const namesOf = new WeakMap<ChartCluster['served'], readonly string[]>();
 
 /** The names under which `.Capabilities.APIVersions` has the types. */
 export function apiVersionsOf(served: ChartCluster['served']): readonly string[] {
-  const known = namesOf.get(served);
-  if (known !== undefined) return known;
-  const names = served.flatMap(({ group, version, kind }) => {
-    const api = group === '' ? version : `${group}/${version}`;
-    return [api, `${api}/${kind}`];
+  return namesOf.getOrInsertComputed(served, () => {
+    const names = served.flatMap(({ group, version, kind }) => {
+      const api = apiVersionOf(group, version);
+      return [api, `${api}/${kind}`];
+    });
+    return [...new Set(names)].sort();
   });
-  const sorted = [...new Set(names)].sort();
-  namesOf.set(served, sorted);
-  return sorted;
 }

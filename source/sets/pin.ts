@@ -36,10 +36,8 @@ export async function pinned(
     const fetched = await fetch(source);
     const found = pinOf(source, fetched.revision);
     if (source.git === undefined) return found;
-    const asked = commits.get(fetched) ?? (new Map() as Asked);
-    const key = JSON.stringify(reads);
-    const content = asked.get(key) ?? { reads, id: found.content.id };
-    commits.set(fetched, asked.set(key, content));
+    const asked = commits.getOrInsertComputed(fetched, () => new Map());
+    const content = asked.getOrInsertComputed(JSON.stringify(reads), () => ({ reads, id: found.content.id }));
     return { ...found, content };
   };
   const all = [];

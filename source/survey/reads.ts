@@ -139,9 +139,7 @@ const parsed = new WeakMap<Uint8Array, Kustomization>();
 
 function parsedOnce(content: SourceFile['content'], path: string): Kustomization {
   const parse = (): Kustomization => parseKustomization(manifestText(content), path);
-  const value = typeof content === 'string' ? parse() : (parsed.get(content) ?? parse());
-  if (typeof content !== 'string') parsed.set(content, value);
-  return value;
+  return typeof content === 'string' ? parse() : parsed.getOrInsertComputed(content, parse);
 }
 
 function referred(kustomization: Record<string, unknown>, folder: string): string[] {
