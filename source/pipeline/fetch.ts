@@ -199,6 +199,7 @@ async function named<Result>(what: string, fetching: Promise<Result>, advice = '
     const whole = error.retryable ? message : message + advice;
     throw new SourceError(what === '' ? whole : `${what}: ${whole}`, {
       retryable: error.retryable,
+      retryAfterMs: error.retryAfterMs,
       cause: error.cause,
     });
   }
