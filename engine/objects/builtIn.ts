@@ -63,8 +63,9 @@ const NAMESPACED: Readonly<Record<string, readonly string[]>> = {
 
 /** Returns the scope of a kind of Kubernetes or Convoy without access to a cluster; undefined for all other kinds. */
 export function builtInScope(group: string, kind: string): Scope | undefined {
-  if (CLUSTER_SCOPED[group]?.includes(kind) === true) return 'Cluster';
-  if (NAMESPACED[group]?.includes(kind) === true) return 'Namespaced';
+  if (Object.hasOwn(CLUSTER_SCOPED, group) && CLUSTER_SCOPED[group]?.includes(kind) === true)
+    return 'Cluster';
+  if (Object.hasOwn(NAMESPACED, group) && NAMESPACED[group]?.includes(kind) === true) return 'Namespaced';
   if (group !== GROUP) return undefined;
   const resource = Object.values(RESOURCES).find((one) => one.kind === kind);
   return resource === undefined ? undefined : resource.namespaced ? 'Namespaced' : 'Cluster';

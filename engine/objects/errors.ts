@@ -17,6 +17,8 @@ const MAX_PROBLEMS = 20;
  */
 export class RenderError extends Error {
   readonly problems: readonly RenderProblem[];
+  /** With those that were left out. */
+  readonly total: number;
 
   constructor(problems: readonly RenderProblem[], total = problems.length) {
     const lines = problems.map(({ where, what, remedy }) => `${where}: ${what}: ${remedy}`);
@@ -24,6 +26,7 @@ export class RenderError extends Error {
     super(lines.join('\n'));
     this.name = 'RenderError';
     this.problems = problems;
+    this.total = total;
   }
 
   /** Whether a larger limit for the size could make a difference. */
@@ -46,6 +49,7 @@ export class Problems {
   absorb(error: unknown): void {
     if (!(error instanceof RenderError)) throw error;
     for (const problem of error.problems) this.add(problem);
+    this.total += error.total - error.problems.length;
   }
 
   /** @throws RenderError if any error was added */

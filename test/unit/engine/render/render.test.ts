@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { builtInScope } from '../../../../engine/objects/builtIn.ts';
 import { render } from './renderFiles.ts';
 import { file, messageOf, OPTIONS } from './support.ts';
 
@@ -193,4 +194,13 @@ describe('Rendering a source', () => {
     expect(limited({ objects: 1 })).toMatch(/^f\.yaml: there are more than 1 objects/);
     expect(limited({ text: 20 })).toMatch(/^f\.yaml: the source exceeds the maximum of 20 characters/);
   });
+});
+
+test('The errors that a message does not name are counted', () => {
+  const nameless = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {}\n---\n'.repeat(30);
+  expect(errorOf(nameless).split('\n').slice(20)).toEqual(['and 10 more']);
+});
+
+test.each(['constructor', 'toString', '__proto__'])('The group %s is not one of Kubernetes', (group) => {
+  expect(builtInScope(group, 'Widget')).toBeUndefined();
 });
