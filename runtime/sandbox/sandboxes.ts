@@ -15,8 +15,10 @@ export interface SandboxesOptions extends SandboxLimits {
   guard?: MemoryGuard | undefined;
 }
 
-/** About what a new process costs until it is as fast as one that has worked before (ms). */
+/** About how long a new process takes to start (ms). */
 const START_MS = 400;
+/** And until it is as fast as one that has worked before, with the programs that it starts. */
+const WARM_MS = 2_000;
 
 /**
  * Runs jobs on content that others wrote in processes of their own, since such content can take any amount of
@@ -26,7 +28,8 @@ const START_MS = 400;
 export class Sandboxes<Job, Result> {
   readonly #options: SandboxesOptions;
   readonly #turns: FairTurns;
-  readonly #busy = new Set<Sandbox>();
+  /** Processes with a job, and its group. */
+  readonly #busy = new Map<Sandbox, string>();
   /** Processes without a job, and the timer that ends each. */
   readonly #idle = new Map<Sandbox, NodeJS.Timeout>();
   /** Resolves when a job ends. */
@@ -41,7 +44,7 @@ export class Sandboxes<Job, Result> {
   /** @throws SandboxEnded; the reason of the signal; an Error with what the job threw */
   async run(job: Job, of: WorkOf): Promise<Result> {
     return await this.#turns.run(of, async () => {
-      const sandbox = await this.#take();
+      const sandbox = await this.#take(of.group);
       try {
         const work = sandbox.run<Result>(job, of.signal ?? NEVER);
         return await (this.#options.guard?.during(work) ?? work);
@@ -53,38 +56,41 @@ export class Sandboxes<Job, Result> {
 
   /** Ends all processes to free their memory. Their jobs throw SandboxEnded. @returns whether there were any */
   evict(): boolean {
-    const running = [...this.#busy, ...this.#idle.keys()].filter(({ isOver }) => !isOver);
+    const running = [...this.#busy.keys(), ...this.#idle.keys()].filter(({ isOver }) => !isOver);
     for (const sandbox of running) sandbox.evict();
     return running.length > 0;
   }
 
   close(): void {
     for (const timer of this.#idle.values()) clearTimeout(timer);
-    for (const sandbox of [...this.#busy, ...this.#idle.keys()]) sandbox.close();
+    for (const sandbox of [...this.#busy.keys(), ...this.#idle.keys()]) sandbox.close();
   }
 
   /**
    * Takes the process that has worked last, so that the others end if one is enough. Most jobs are shorter than the start of a process, so
-   * another one starts only if a job has waited that long, and not before the last one has had time to help.
+   * another one starts only if a job has waited that long, and not before the last one has had time to help. A group
+   * that is served already waits longer: otherwise each slow start would cause the next one.
    */
-  async #take(): Promise<Sandbox> {
+  async #take(group: string): Promise<Sandbox> {
     const askedMs = performance.now();
     for (;;) {
       const idle = [...this.#idle.keys()].findLast(({ isOver }) => !isOver);
-      const waitMs = Math.max(askedMs, this.#startedMs) + START_MS - performance.now();
-      if (idle !== undefined || this.#busy.size === 0 || waitMs <= 0) return this.#open(idle);
+      const helpsMs =
+        this.#startedMs + (this.#busy.values().some((one) => one === group) ? WARM_MS : START_MS);
+      const waitMs = Math.max(askedMs + START_MS, helpsMs) - performance.now();
+      if (idle !== undefined || this.#busy.size === 0 || waitMs <= 0) return this.#open(idle, group);
       await within(this.#freed.promise, waitMs);
     }
   }
 
-  #open(idle: Sandbox | undefined): Sandbox {
+  #open(idle: Sandbox | undefined, group: string): Sandbox {
     if (idle === undefined) this.#startedMs = performance.now();
     else {
       clearTimeout(this.#idle.get(idle));
       this.#idle.delete(idle);
     }
     const sandbox = idle ?? new Sandbox(this.#options.file, this.#options);
-    this.#busy.add(sandbox);
+    this.#busy.set(sandbox, group);
     return sandbox;
   }
 

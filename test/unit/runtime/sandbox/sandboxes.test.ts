@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Sandboxes, type SandboxesOptions } from '../../../../runtime/sandbox/sandboxes.ts';
 import type { TestJob } from './testJobs.ts';
@@ -99,6 +100,18 @@ test('short jobs wait for a process instead of starting more', async () => {
     vi.useRealTimers,
   );
   expect(pids).toEqual([pid, pid, pid, pid]);
+});
+
+test.each([
+  ['its own group waits for it', 'one', 1],
+  ['another group gets its own', 'other', 2],
+])('while a process is new, %s', async (_, group, processes) => {
+  const made = sandboxes();
+  vi.useFakeTimers({ toFake: ['performance'] });
+  const running = Promise.all([pidOf(made, 'one', 1_500), pidOf(made, group)]);
+  await setImmediate();
+  vi.advanceTimersByTime(1_000);
+  expect(new Set(await running.finally(vi.useRealTimers)).size).toBe(processes);
 });
 
 test('only the last process lingers, and takes the next job', async () => {
