@@ -53,7 +53,8 @@ export class Sandbox {
       cwd: '/',
       // V8 describes the end of its memory on stderr, which is our log.
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-      env: { TMPDIR: tmpdir() },
+      // As in the main process: by default, the C library keeps freed memory for each thread.
+      env: { TMPDIR: tmpdir(), MALLOC_ARENA_MAX: '2' },
       execArgv: [
         `--max-old-space-size=${limits.heapMiB}`,
         `--max-semi-space-size=${NURSERY_MIB}`,
