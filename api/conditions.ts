@@ -198,7 +198,8 @@ export const FLEET_READY_REASONS = {
   },
   AccessDenied: {
     status: 'False',
-    meaning: 'the ServiceAccount of the Fleet may not list or patch the members',
+    meaning:
+      'the ServiceAccount of the Fleet may not list or patch the members, or the update of one was refused',
   },
   Unsupported: {
     status: 'False',

@@ -20,10 +20,12 @@ export function keeperOf(
 export function hasRights({ metadata, status = {} }: Fleet): boolean {
   const { conditions, members } = status;
   const ready = conditionOf(conditions, 'Ready');
-  if (!hasUnexpectedError(conditions)) return ready !== undefined && ready.reason !== 'AccessDenied';
-  // The error has replaced the verdict. Without rights, the last tick for this spec would have counted no members.
-  const isJudged = conditionOf(conditions, 'Converged')?.observedGeneration === metadata.generation;
-  return isJudged && (members?.total ?? 0) > 0;
+  // Without rights, a tick counts no members. With them, AccessDenied is about single updates that were refused.
+  const hasMembers = (members?.total ?? 0) > 0;
+  if (!hasUnexpectedError(conditions))
+    return ready !== undefined && (ready.reason !== 'AccessDenied' || hasMembers);
+  // The error has replaced the verdict, so only a count for this spec tells.
+  return hasMembers && conditionOf(conditions, 'Converged')?.observedGeneration === metadata.generation;
 }
 
 /** True if the Fleet selects the object, whoever keeps it. */

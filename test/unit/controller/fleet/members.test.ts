@@ -7,6 +7,7 @@ import type { Queries } from '../../../../controller/fleet/queries.ts';
 import { signalValues } from '../../../../controller/fleet/values.ts';
 import { makeWrites, type WriterOptions } from '../../../../controller/fleet/writer.ts';
 import { PodPoller, type PodsCluster } from '../../../../controller/reports/poller.ts';
+import { hasRights } from '../../../../engine/fleet/members/membership.ts';
 import type { Write } from '../../../../engine/fleet/state/situation.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import type { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
@@ -68,6 +69,15 @@ test('a member whose update is refused with 400 does not stop the tick', async (
     written: { wrote: () => undefined },
   } as unknown as WriterOptions);
   await expect(refusals).resolves.toHaveLength(1);
+});
+
+test.each([
+  ['an update of a member is refused', 40, true],
+  ['it may not have members', 0, false],
+])('a Fleet that says AccessDenied since %s', (_, total, keepsMembers) => {
+  const conditions = [{ type: 'Ready', status: 'False', reason: 'AccessDenied' }];
+  const fleet = { metadata: {}, status: { conditions, members: { total } } } as unknown as Fleet;
+  expect(hasRights(fleet)).toBe(keepsMembers);
 });
 
 test('pods that are asked through an API server do not hold up those that are asked directly', async () => {
