@@ -32,7 +32,7 @@ export async function prune(
   for (const key of keysOfHooks(plan)) inventory.drop(key);
   const entries = redundantEntries(inventory, plan).filter(
     (entry) =>
-      entry.renderRef !== spared &&
+      (spared === undefined || (entry.renderRef !== spared && entry.ahead !== true)) &&
       !(purpose === 'Rollback' && entry.handedOver === true) &&
       !needed.has(entry),
   );

@@ -89,3 +89,27 @@ test('A hook gets corrected settings that only it has used, and those of a runni
     expect(await releases.dataOf('db')).toEqual({ host: seen });
   }
 });
+
+test('What a running hook needs stays while a dependency holds the version back again', async () => {
+  await releases.create({ source: { inline: configMapYaml('database') } }, { name: 'database' });
+  const syncPolicy = { prune: { orphaned: true }, dependsOn: [{ name: 'database' }] };
+  await releases.create({ source: { inline: configMapYaml('web') }, syncPolicy });
+  await releases.ready('Applied');
+  const text = JSON.stringify(hook('migrate', {}, { spec: { suspend: true } }));
+  const reading = text.replace('"image"', '"envFrom": [{"configMapRef": {"name": "db"}}], "image"');
+  const source = { inline: documents(configMapYaml('web'), configMapYaml('db')) };
+  await releases.patch({ spec: { source, lifecycleHooks: { preSync: [JSON.parse(reading)] } } });
+  await releases.until(({ status }) => status?.hooks?.[0]?.uid !== undefined);
+  const { uid } = (await releases.find('configmaps/db'))?.metadata ?? {};
+  expect(uid).toBeDefined();
+
+  await releases.inline('{unclosed', 'database');
+  await releases.ready('RenderFailed', 'database');
+  await releases.patch({ metadata: { annotations: { 'example.com/look': 'again' } } });
+  await releases.until((release) => /Dependency/.test(condition(release, 'Ready')?.reason ?? ''));
+  expect((await releases.find('configmaps/db'))?.metadata.uid).toBe(uid);
+
+  await releases.patch({ spec: { source: { inline: configMapYaml('web') }, lifecycleHooks: null } });
+  await releases.inline(configMapYaml('database'), 'database');
+  await releases.untilGone('configmaps', 'db');
+});
