@@ -144,8 +144,8 @@ async function removeFromCluster(
   if (services === undefined) return whyKept === undefined ? obstacle : undefined;
   return await unlessAnswered(signal, async () => {
     const found = await unlessAnswered(signal, () => removeHooksAndObjects(removal));
-    const isDenied = found?.isDenied === true && whyKept === undefined;
-    return isDenied && (await isNamespaceEnding(services, release)) ? await removeElsewhere(removal) : found;
+    if (found?.isDenied !== true || !(await isNamespaceEnding(services, release))) return found;
+    return whyKept === undefined ? await removeElsewhere(removal) : undefined;
   });
 }
 
@@ -219,13 +219,15 @@ async function isNamespaceEnding({ actsAs, home, target }: Services, release: Re
 }
 
 /**
- * Deletes the objects outside the ending Namespace, namespace by namespace: missing rights in one do not affect the others. If only
- * rights are missing, nobody can grant them any more, and they must not block the deletion of the Namespace.
+ * Deletes the objects outside the ending Namespace in their order. If only rights are missing, nobody can grant them any more: it then
+ * goes on namespace by namespace, so that they neither affect the others nor block the deletion of the Namespace.
  */
 async function removeElsewhere(given: Removal): Promise<Obstacle | undefined> {
   const removal = { ...given, services: afterAccount(given.services) };
   const { release, store, signal } = removal;
   const { namespace: ending = '' } = release.metadata;
+  const whole = await unlessAnswered(signal, () => removeObjects(removal, { ending }));
+  if (whole?.isOnlyDenied !== true) return whole;
   const namespaces = new Set((await store.read()).entries().map(({ namespace }) => namespace));
   const obstacles: Obstacle[] = [];
   for (const namespace of namespaces) {

@@ -7,6 +7,7 @@ import { createNamespace, useCluster, useNamespace } from '../../../controlplane
 import { useOwnController } from '../../../support/useController.ts';
 import { configMapYaml, createRelease, readyMessage, waitForReady } from '../../../support/releases.ts';
 import { documents, NAME, Releases } from '../fixture.ts';
+import { hook } from '../hookObjects.ts';
 import { createRole, createTenant, createVictim, giveRights, refusal, takeRights } from './tenantObjects.ts';
 import { createChart, hookJob } from '../../../sources/chart.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
@@ -228,10 +229,10 @@ test('A hook fails if the ServiceAccount may not create Jobs', async () => {
 
 test('A hook in the Namespace of another tenant is rejected', async () => {
   const victim = await createVictim(releases);
-  const hook =
+  const job =
     `apiVersion: batch/v1\nkind: Job\nmetadata: {name: migrate, namespace: ${victim}, annotations: {${HOOK}: preSync}}\n` +
     'spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: example.org/migrate}]}}}\n';
-  await releases.create(inlined(documents(hook, configMapYaml('web'))));
+  await releases.create(inlined(documents(job, configMapYaml('web'))));
   const refused = `jobs.batch is forbidden: User "${userOf()}" cannot create resource "jobs" in API group "batch" in the namespace "${victim}"`;
   await releases.until(({ status }) =>
     JSON.stringify(status ?? {}).includes(JSON.stringify(refused).slice(1, -1)),
@@ -342,6 +343,60 @@ test(
     expect(await left(open)).toBeUndefined();
     expect(await left(closed)).toBeDefined();
     expect(await controller.process.metrics()).toMatch(/^convoy_left_behind_objects_total [1-9]/m);
+  },
+);
+
+test(
+  'The order of deletion holds between other Namespaces when that of the Release is deleted',
+  LONG_ONLY,
+  async () => {
+    const [operator = '', instance = ''] = [
+      await createVictim(releases),
+      await createVictim(releases),
+    ].sort();
+    const team = { cluster, namespace: await createNamespace(cluster.api) };
+    await createTenant(team, DEFAULT);
+    const rules = [{ apiGroups: [''], resources: ['configmaps'], verbs: ['*'] }];
+    for (const where of [operator, instance])
+      await createRole(team, { name: 'guest', account: DEFAULT, rules, where });
+    const inline = documents(
+      configMapYaml('web'),
+      configMapYaml(`last, namespace: ${operator}, annotations: {convoy.kumodo.io/delete-order: "1"}`),
+      configMapYaml(`first, namespace: ${instance}, finalizers: [example.com/slow]`),
+    );
+    const at = { namespace: team.namespace, name: NAME };
+    await createRelease(cluster.api, { ...at, spec: inlined(inline) });
+    await waitForReady(cluster.api, at, 'Applied');
+    await takeRights(team, DEFAULT);
+    await cluster.kubectl('delete', 'namespace', team.namespace, '--wait=false');
+    expect(readyMessage(await waitForReady(cluster.api, at, 'Deleting'))).toContain('example.com/slow');
+    const last = `/api/v1/namespaces/${operator}/configmaps/last`;
+    expect(await releases.findAt(last)).toBeDefined();
+
+    const first = `/api/v1/namespaces/${instance}/configmaps/first`;
+    await cluster.api.must('PATCH', first, { metadata: { finalizers: null } });
+    await cluster.kubectl('delete', 'namespace', team.namespace, '--ignore-not-found');
+    expect(await releases.findAt(last)).toBeUndefined();
+  },
+);
+
+test(
+  'A Namespace can be deleted with a Release that leaves its objects, and has run a hook',
+  LONG_ONLY,
+  async () => {
+    const team = { cluster, namespace: await createNamespace(cluster.api) };
+    await createTenant(team, DEFAULT);
+    const at = { namespace: team.namespace, name: NAME };
+    const spec: ReleaseSpec = {
+      ...inlined(configMapYaml('web')),
+      syncPolicy: { deletionPolicy: 'Orphan' },
+      lifecycleHooks: { preSync: [hook('migrate')] },
+    };
+    await createRelease(cluster.api, { ...at, spec });
+    await waitForReady(cluster.api, at, 'Applied');
+    await takeRights(team, DEFAULT);
+    await cluster.kubectl('delete', 'namespace', team.namespace, '--wait=false');
+    await expect.poll(() => releases.findAt(`/api/v1/namespaces/${team.namespace}`)).toBeUndefined();
   },
 );
 
