@@ -84,7 +84,7 @@ export async function removeRelease(
   if (obstacle !== undefined && !isOver) return await reportObstacle(removal, obstacle);
 
   const left = (await store.read()).entries();
-  if (left.length > 0) reportLeftBehind(removal, left, obstacle);
+  if (left.length > 0) reportLeftBehind(removal, left, obstacle && (await textOf(removal, obstacle)));
   // The records that are removed next are what says that the objects stay, and which hooks there are.
   if (whyKept === CASCADE_ORPHAN || wantsDeleteHooks(release.spec))
     await stored.write({ ...stored.release.status, finalizing: true });
@@ -294,10 +294,10 @@ async function removeOwnObjects(
 function reportLeftBehind(
   { services, release, whyKept = '' }: Removal,
   entries: readonly InventoryEntry[],
-  obstacle: Obstacle | undefined,
+  obstacle: string | undefined,
 ): void {
   const names = firstLines(entries, NAMED, (entry) => describe(entryKey(entry))).join(', ');
-  const why = obstacle?.message ?? whyKept;
+  const why = obstacle ?? whyKept;
   if (obstacle !== undefined) services.metrics.leftBehind.inc(entries.length);
   const type = obstacle === undefined ? 'Normal' : 'Warning';
   const message = `left behind: ${names}: ${why}`;
@@ -321,10 +321,15 @@ function obstacleIn(error: unknown): Obstacle {
   return { message: `${error.message}${advice}`, resume: 'retry', isDenied, isOnlyDenied: isDenied };
 }
 
-async function reportObstacle({ services, release, stored }: Removal, obstacle: Obstacle): Promise<Result> {
-  const redaction = new Redaction();
-  redaction.hide(await services.renders.hidden(release, rendersToKeep(release, release.status ?? {})));
-  const stop = new Halt(redaction.apply(obstacle.message), { reason: 'Deleting', resume: obstacle.resume });
+/** Without the values of Secrets: a denial may quote the object. */
+async function textOf({ services, release }: Removal, { message }: Obstacle): Promise<string> {
+  const hidden = await services.renders.hidden(release, rendersToKeep(release, release.status ?? {}));
+  return new Redaction(hidden).apply(message);
+}
+
+async function reportObstacle(removal: Removal, obstacle: Obstacle): Promise<Result> {
+  const { services, release, stored } = removal;
+  const stop = new Halt(await textOf(removal, obstacle), { reason: 'Deleting', resume: obstacle.resume });
   const status = statusOf(stored.release, { stop }, services.now());
   await stored.write(status);
   if (stored.release !== release) announce(services, release, status);

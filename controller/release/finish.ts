@@ -2,12 +2,12 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { statusOf } from '../../engine/status/statusOf.ts';
-import { BEFORE_RENDER } from '../../engine/status/syncRequests.ts';
 import type { Halt } from '../base/halt.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { namespacesReady } from '../waves/waits.ts';
 import { announce } from './outcome/events.ts';
 import { type Found, earliest } from './outcome/found.ts';
+import { redact } from './outcome/redact.ts';
 import { collectRenders } from './rendering/render.ts';
 import { type Result, resultOf } from './outcome/result.ts';
 import { nextChangeOf } from '../../engine/status/allowances.ts';
@@ -36,17 +36,6 @@ export async function finish(run: ReleaseRun, read: Release, found: Found): Prom
   const trialAt = found.hasPods === undefined ? undefined : probationEnd(status);
   const requeueAt = earliest(found.requeueAt, dueAt, nextChangeOf(status.allowedDrift), trialAt);
   return { ...resultOf(read, { ...found, requeueAt }, now.getTime()), release: stored.release };
-}
-
-/** An API server may quote objects of renders that were applied before, with the values that Secrets had then. */
-async function redact(
-  { services, release, redaction }: ReleaseRun,
-  stop: Halt,
-  renders: ReadonlySet<string>,
-): Promise<void> {
-  if (stop.stage !== undefined && !BEFORE_RENDER.has(stop.stage))
-    redaction.hide(await services.renders.hidden(release, renders));
-  stop.reword((text) => redaction.apply(text));
 }
 
 /** Objects that were rejected because their Namespace does not exist are applied as soon as it does. */

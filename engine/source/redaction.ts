@@ -39,6 +39,9 @@ export class Redaction {
     if (spans === undefined) return ALL_HIDDEN;
     let [redacted, done] = ['', 0];
     for (const [start, end] of spans.sort((a, b) => a[0] - b[0])) {
+      // A text can pass here twice, and a value can be a word of the replacement.
+      if (message.slice(Math.max(0, end - SHOWN_AS.length), start + SHOWN_AS.length).includes(SHOWN_AS))
+        continue;
       if (start > done || redacted === '') redacted += message.slice(done, start) + SHOWN_AS;
       done = Math.max(done, end);
     }

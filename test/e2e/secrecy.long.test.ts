@@ -3,6 +3,7 @@ import type { ReleaseSpec } from '../../api/release.ts';
 import { useCluster, useNamespace } from '../controlplane/fixture.ts';
 import { documents, NAME, Releases } from '../integration/controller/fixture.ts';
 import { type Answer, useConvoy } from '../integration/plugin/plugin.ts';
+import { RefusingPolicy } from '../support/admissionPolicy.ts';
 import { CANARY } from '../support/canary.ts';
 import { useController } from '../support/useController.ts';
 import { configMapYaml, readyMessage } from '../support/releases.ts';
@@ -167,6 +168,33 @@ test('No Secret value is leaked when an admission policy rejects a Secret with a
   await convoy(['release', 'sync', NAME, '-n', namespace(), '--force']);
   expect(readyMessage(await releases.ready('ApplyFailed'))).toContain('too weak: (a value from a Secret)');
   await runAllCommands();
+});
+
+test('No Secret value is leaked when a rollout fails, since another object that has the value is rejected', async () => {
+  await applyFirstVersion();
+  const invalid = configMapYaml('labelled, labels: {key: "${PASS}!"}');
+  await write(secretYaml('1'), copyYaml, store(), invalid);
+  await releases.ready('DryRunFailed');
+  await convoy(['release', 'sync', NAME, '-n', namespace(), '--force']);
+  const { status } = await releases.until((release) => release.status?.rollout?.state === 'RolledBack');
+  expect(status?.rollout?.message).toContain('Invalid value: "(a value from a Secret)!"');
+  await runAllCommands();
+});
+
+test('No Secret value is leaked when a deletion is forced, although a policy denies it and quotes the object', async () => {
+  await applyFirstVersion();
+  const allows = 'oldObject.metadata.name != "copy"';
+  const policy = await RefusingPolicy.start(
+    cluster.api,
+    namespace(),
+    { resource: 'configmaps', operation: 'DELETE', allows, says: '"in use: " + oldObject.data.url' },
+    () => cluster.api.request('DELETE', `/api/v1/namespaces/${namespace()}/configmaps/copy?dryRun=All`),
+  );
+  onTestFinished(() => policy.end());
+  await releases.patch({ metadata: { annotations: { 'convoy.kumodo.io/force-finalize': 'true' } } });
+  await releases.deleteAndWait();
+  const event = await releases.event('Warning', 'LeftBehind', 'in use: ');
+  expect(JSON.stringify(event)).toContain('in use: db://(a value from a Secret)');
 });
 
 test(

@@ -10,6 +10,7 @@ import {
   type RolloutDecision,
   type Wanted,
 } from '../../../engine/rollout/decide.ts';
+import { rendersToKeep } from '../../../engine/rollout/renders.ts';
 import { wasHealthyByEdits } from '../../../engine/status/allowances.ts';
 import { isRollingBack, isUnpinned } from '../../../engine/status/attempt.ts';
 import { healthOfRender } from '../../../engine/status/renderHealth.ts';
@@ -18,6 +19,7 @@ import { Halt } from '../../base/halt.ts';
 import type { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { type Found, earliest, type Findings } from '../outcome/found.ts';
+import { redact } from '../outcome/redact.ts';
 import { hasRecoveredUnseen, isAssessed, rolloutHealth, healthReader } from './health.ts';
 import { podReasons } from './podReasons.ts';
 import {
@@ -113,6 +115,8 @@ export async function decideAgain(
   before: Pick<Decided, 'rollout' | 'healthy'>,
   { health, stop, isAuthorised, ...seen }: Findings<'health' | 'healthy'> & { isAuthorised: boolean },
 ): Promise<Decided> {
+  // The message of the rollout quotes it.
+  if (stop !== undefined) await redact(run, stop, rendersToKeep(run.release, run.release.status ?? {}));
   const healthy = current.postSync?.() === undefined ? (seen.healthy ?? before.healthy) : undefined;
   const { rollout, apply, requeueAt } = await decide(run, current, {
     before: before.rollout,

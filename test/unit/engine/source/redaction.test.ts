@@ -13,6 +13,7 @@ test.each([
   ['a secret value in JSON', ['say "hi"'], 'got say \\"hi\\"', 'got (a value from a Secret)'],
   ['a secret value in JSON from Go', ['a<b>'], 'got a\\u003cb\\u003e', 'got (a value from a Secret)'],
   ['a secret value in single quotes', ["it's"], "got 'it''s'", "got '(a value from a Secret)'"],
+  ['a value, and was redacted before', ['value'], 'a (a value from a Secret)', 'a (a value from a Secret)'],
   ['no value that is too short to be a secret', ['1'], '1 of 3', '1 of 3'],
 ])('A message is redacted if it contains %s', (_, values, message, redacted) => {
   const redaction = new Redaction();
