@@ -36,7 +36,7 @@ export interface CurrentRender {
   revision: string;
   store: InventoryStore;
   inventory: Inventory;
-  /** A render whose objects are not pruned: its hooks need them, or the plan is only a part of it. Then neither is what any hook needs. */
+  /** A render whose objects are not pruned: its hooks need them, or the plan is only a part of it. If set, objects created for a hook stay too. */
   spared?: string | undefined;
   /** What its postSync hooks say about it now. */
   postSync?: () => PostSyncVerdict;
