@@ -43,11 +43,6 @@ export async function ensureKubectl(say: Say, env: NodeJS.ProcessEnv = process.e
   return await ensureFiles(['kubectl'], say, env);
 }
 
-/** Whether `ensureBinaries` has nothing to build. */
-export async function isBuilt(env: NodeJS.ProcessEnv): Promise<boolean> {
-  return hasAll(await folderOf(env), ALL_FILES);
-}
-
 async function ensureFiles(wanted: readonly string[], say: Say, env: NodeJS.ProcessEnv): Promise<string> {
   const folder = await folderOf(env);
   if (!hasAll(folder, wanted)) {

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { cacheFolder } from '../../tools/programs/cache.ts';
 import { BINARY_NAMES, type BinaryName } from './binaries.ts';
-import { type Binaries, ensureBinaries, ensureKubectl, isBuilt } from './build.ts';
+import { type Binaries, ensureBinaries, ensureKubectl } from './build.ts';
 import { withLock } from '../../tools/programs/lock.ts';
 
 const run = promisify(execFile);
@@ -48,14 +48,14 @@ const INSTALL_LIMIT_MS = 600_000;
 
 /**
  * Like `ensureBinaries`, but needs no Go: it takes older versions than the pinned ones from conda-forge, and no kwok.
- * Go builds everything if there is no installer on the PATH or if it fails. The pinned programs are used if
- * they are cached, and so are those in KUBEBUILDER_ASSETS.
+ * Go builds everything if there is no installer on the PATH or if it fails. KUBEBUILDER_ASSETS comes first.
+ * Cached pinned programs do not, so that a fresh machine runs the same as any other.
  */
 export async function ensureBinariesWithConda(
   { say, print }: Output,
   env: NodeJS.ProcessEnv = process.env,
 ): Promise<Binaries> {
-  if (env['KUBEBUILDER_ASSETS'] || (await arePinnedCached(print, env))) return await ensureBinaries(say, env);
+  if (env['KUBEBUILDER_ASSETS']) return await ensureBinaries(say, env);
   const assets = await condaPrograms(print, env);
   if (assets === undefined) return await ensureBinaries(say, env);
   return { binDir: assets, apiServerFlags: API_SERVER_FLAGS };
@@ -73,19 +73,8 @@ export async function defaultBinaries(say: Say): Promise<Binaries> {
 
 /** The folder of the kubectl that belongs to them. */
 export async function defaultKubectl(say: Say): Promise<string> {
-  const mayUse = process.env[MAY_USE_CONDA] === '1' && !(await arePinnedCached(say, process.env));
+  const mayUse = process.env[MAY_USE_CONDA] === '1' && !process.env['KUBEBUILDER_ASSETS'];
   return (mayUse ? await condaPrograms(say, process.env) : undefined) ?? (await ensureKubectl(say));
-}
-
-/** The key of the cache contains the version of Go, so only a working Go finds the pinned programs. */
-async function arePinnedCached(say: Say, env: NodeJS.ProcessEnv): Promise<boolean> {
-  if (!existsSync(cacheFolder('controlplane', env)) || !isOnPath('go', env)) return false;
-  try {
-    return await isBuilt(env);
-  } catch (error) {
-    say(`the pinned programs cannot be looked up in the cache: ${reasonOf(error)}`);
-    return false;
-  }
 }
 
 /** The oldest Kubernetes that Convoy supports, with the pinned etcd, kubectl and kwok. @throws Error if it cannot be installed */

@@ -89,7 +89,6 @@ test('a Go that is too old does not keep the demo from conda-forge', async () =>
   await putOnPath('micromamba', INSTALLER);
   await putOnPath('go', 'echo "go.mod requires go >= 1.26" >&2; exit 1');
   expect((await forDemo()).stockStages).toBeUndefined();
-  expect(printed[0]).toContain('Go is too old');
 });
 
 test('without an installer, the demo builds everything and says what would be faster', async () => {
@@ -108,12 +107,12 @@ test.each([
   expect(printed.at(-1)).toMatch(new RegExp(`^micromamba could not install .* Go builds .*${reason}$`));
 });
 
-test('the suite builds the pinned programs even after a demo, and later demos use them', async () => {
+test('what is cached does not choose between the pinned programs and those of conda-forge', async () => {
   await putOnPath('micromamba', INSTALLER);
-  await forDemo();
+  const downloaded = await forDemo();
   const pinned = await forSuite();
   expect(await builtByGo(pinned)).toEqual(BINARY_NAMES);
-  expect(await forDemo()).toEqual(pinned);
+  expect(await forDemo()).toEqual(downloaded);
   expect(await calls()).toHaveLength(1);
 });
 

@@ -331,8 +331,11 @@ describe('A finished Pod with Recreate', () => {
     async (isFull, { onTestFinished }) => {
       const { api } = releases.cluster;
       const { namespace: name } = releases;
-      const policies = '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicies';
-      const bindings = '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings';
+      const group = '/apis/admissionregistration.k8s.io';
+      const isStable = (await api.request('GET', `${group}/v1/mutatingadmissionpolicies`)).status === 200;
+      const version = isStable ? 'v1' : 'v1beta1';
+      const policies = `${group}/${version}/mutatingadmissionpolicies`;
+      const bindings = `${group}/${version}/mutatingadmissionpolicybindings`;
       const expression = `[JSONPatch{op: 'add', path: '/spec/containers/0/image', value: 'mirror/' + object.spec.containers[0].image}]`;
       await api.must('POST', policies, {
         metadata: { name },
