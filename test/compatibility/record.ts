@@ -11,12 +11,12 @@ import { ensurePrograms } from '../../tools/programs/go.ts';
 import { crdFields } from './crdFields.ts';
 import { type Format, namespaceOf, recordingPath } from './formats.ts';
 import { interfaceOf, jsonFields } from './interface.ts';
-import { COMMANDS, createFleet, playChart, playReleases } from './scenario.ts';
+import { COMMANDS, createFleet, playChart, playChartStates, playReleases, playSet } from './scenario.ts';
 import { readStored } from './stored.ts';
 
 // node test/compatibility/record.ts FORMAT CHECKOUT
-// Runs the controller and the plugin of a release on a new cluster, and records what they store and print. The checkout needs its
-// packages (docs/operation/compatibility.md, "Recording a release").
+// Runs the controller and the plugin of a release on a new cluster, and records what they store and print. The checkout needs
+// `make build` (docs/operation/compatibility.md, "Recording a release").
 
 const run = promisify(execFile);
 const format = Number(process.argv[2]) as Format;
@@ -66,6 +66,7 @@ async function play(cluster: ControlPlane): Promise<void> {
   if (isFirst) return;
   await playChart(releases);
   await releases.untilGone('jobs', 'seed');
+  if (format >= 4) await Promise.all([playChartStates(releases), playSet(api, releases)]);
   await createFleet(api, releases);
   const rollout = (
     version: string,
@@ -87,9 +88,12 @@ async function play(cluster: ControlPlane): Promise<void> {
 async function answers(): Promise<string[]> {
   const lines: string[] = [];
   for (const command of COMMANDS) {
-    const { code = 0, stdout } = await convoy(`${command} -o json`).catch(
-      (error: unknown) => error as Answer,
-    );
+    const {
+      code = 0,
+      stdout,
+      stderr,
+    } = await convoy(`${command} -o json`).catch((error: unknown) => error as Answer);
+    if (stdout === '') throw new Error(`${command} has printed nothing: ${stderr}`);
     lines.push(JSON.stringify({ command, code, fields: jsonFields(JSON.parse(stdout)) }));
   }
   return lines;
@@ -98,12 +102,13 @@ async function answers(): Promise<string[]> {
 interface Answer {
   code?: number;
   stdout: string;
+  stderr: string;
 }
 
 async function convoy(command: string): Promise<Answer> {
   const isLocal = /^(?:version|health) /.test(command);
   const args = [
-    join(root, 'plugin', 'main.ts'),
+    join(root, 'dist', 'kubectl-convoy'),
     ...command.split(' '),
     ...(isLocal ? [] : ['-n', namespace]),
   ];

@@ -130,6 +130,64 @@ export async function playChart(stage: Stage): Promise<void> {
   await stage.ready('Applied', 'chart');
 }
 
+const CHART_STATES = {
+  stored: `apiVersion: v1
+kind: Secret
+metadata: {name: stored}
+data:
+  password: {{ dig "data" "password" (randAlpha 12 | b64enc) (lookup "v1" "Secret" .Release.Namespace "stored") }}
+  token: {{ randAlpha 12 | b64enc }}
+`,
+  capable: `apiVersion: v1
+kind: ConfigMap
+metadata: {name: capable, annotations: null, labels: {empty: null}}
+data:
+  scale: {{ .Capabilities.APIVersions.Has "apps/v1/Scale" | quote }}
+  form: {{ kindOf .Capabilities }}
+`,
+};
+
+/** A chart whose output is stored, and one that each controller renders again. Both have a hook, and values with a comment. */
+export async function playChartStates(stage: Stage): Promise<void> {
+  await stage.createConfigMap('source-values', { data: { 'values.yaml': '# of the shop\nb: 2\na: 1\n' } });
+  for (const [name, template] of Object.entries(CHART_STATES)) {
+    const metadata = { name, annotations: { 'helm.sh/hook': 'pre-install,pre-upgrade' } };
+    const archive = tarGzOf([
+      { path: 'Chart.yaml', content: `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n` },
+      { path: 'templates/app.yaml', content: template },
+      {
+        path: 'templates/hook.yaml',
+        content: sourceOf({ apiVersion: 'batch/v1', kind: 'Job', metadata, spec: JOB }),
+      },
+    ]);
+    await stage.createConfigMap(`source-${name}`, {
+      binaryData: { 'chart.tgz': archive.toString('base64') },
+    });
+    const spec: ReleaseSpec = {
+      source: { configMap: { name: `source-${name}` } },
+      content: { type: 'helm', helm: { valuesFrom: [{ kind: 'ConfigMap', name: 'source-values' }] } },
+    };
+    await stage.create(spec, { name });
+    await stage.ready('Applied', name);
+  }
+}
+
+/** A set with two Releases. */
+export async function playSet(api: ApiAccess, stage: Stage): Promise<void> {
+  const name = 'team-<< team.name >>';
+  await api.must('POST', `/apis/${API_VERSION}/namespaces/${stage.namespace}/releasesets`, {
+    ...{ apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'teams' } },
+    spec: {
+      generators: [{ as: 'team', list: [{ name: 'red' }, { name: 'blue' }] }],
+      template: {
+        metadata: { name },
+        spec: { source: { inline: sourceOf(configMapIn({ wave: 0 }, name)) } },
+      },
+    },
+  });
+  for (const team of ['red', 'blue']) await stage.ready('Applied', `team-${team}`);
+}
+
 export const ACCOUNTS = ['own', 'a', 'b'] as const;
 
 /** A Fleet whose members run 1.0.0, and whose canary holds the gate for an hour. */

@@ -7,6 +7,7 @@ import { commandsWith } from '../controlplane/processes.ts';
 /** The collections that are recorded, by apiVersion. Kubernetes makes ReplicaSets and pods again. */
 const COLLECTIONS: Readonly<Record<string, readonly string[]>> = {
   [API_VERSION]: [
+    'releasesets',
     'releases',
     'clusters',
     'releaseinventories',
