@@ -19,7 +19,7 @@ UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,de
   $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
 TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
 
-.PHONY: help install demo demo-fleet test test-long test-node check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-set bench-dashboard bench-limits leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-long test-node test-charts check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-set bench-dashboard bench-limits leader-kills watch-cuts clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' $(firstword $(MAKEFILE_LIST)) | expand -t 21
@@ -31,7 +31,7 @@ demo-fleet: install build ## a version rolled out to 40 Releases in waves, and a
 	@node test/demo/fleet.ts $(DEMO_FLAGS)
 
 test test-long: export CONVOY_TEST_LAG = $(LAG)
-test: export CONVOY_TEST_CONDA = $(if $(PINNED),,1)
+test test-charts: export CONVOY_TEST_CONDA = $(if $(PINNED),,1)
 test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it, LAG=watches,answers,tests provokes races, PINNED=1 takes nothing from conda-forge)
 	@node test/run/main.ts $(TESTS)
 
@@ -41,6 +41,10 @@ test-long: install build controlplane ## slow tests, and the long forms of those
 test-node: install build kubernetes registry tools ## Convoy on a real kubelet, in a virtual machine (RECORD=1 records the statuses of its pods again)
 	@node test/node/disk.ts
 	@CONVOY_TEST_NODE=1 node test/run/main.ts $(or $(TESTS),test/node)
+
+test-charts: install build kubernetes tools ## each chart in CHARTS=FOLDER beside helm: render, install, the same again, deletion
+	@test -d '$(CHARTS)' || { echo 'name a folder with charts: make test-charts CHARTS=FOLDER'; exit 2; }
+	@CONVOY_TEST_CHARTS='$(abspath $(CHARTS))' node test/run/main.ts test/charts
 
 check: install ## types, lint, format, dependency direction, dead code, generated files
 	@$(MAKE) --no-print-directory --keep-going --jobs=2 --output-sync $(CHECKS:%=check-%)

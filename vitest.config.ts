@@ -59,6 +59,16 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          name: 'charts',
+          include: process.env['CONVOY_TEST_CHARTS'] === undefined ? [] : ['test/charts/*.test.ts'],
+          sequence: { groupOrder: 3 },
+          maxWorkers: 1,
+          testTimeout: 2 * limitMs,
+        },
+      },
+      {
+        extends: true,
+        test: {
           name: 'node',
           include: process.env['CONVOY_TEST_NODE'] === '1' ? ['test/node/*.test.ts'] : [],
           sequence: { groupOrder: 2 },

@@ -21,6 +21,12 @@ export interface Shape {
   hasSchema: boolean;
   hasLookup: boolean;
   hasToken: boolean;
+  /** A ConfigMap prints `.Release` and `.Capabilities`. */
+  hasSituation: boolean;
+  /** One ServiceAccount is rendered twice. */
+  hasTwin: boolean;
+  /** A CRD among the templates, which loses a field with each version. */
+  templatedCrd: 'none' | 'plain' | 'keep';
   /** The lines of `.helmignore`. */
   ignored: string[];
 }
@@ -64,7 +70,10 @@ export function drawShape({ one, is, upTo }: Chance): Shape {
     hasCrd: is(0.1),
     hasSubchart: is(0.5),
     hasSchema: is(0.3),
-    hasLookup: is(0.4),
+    hasLookup: is(0.6),
+    hasSituation: is(0.6),
+    hasTwin: is(0.2),
+    templatedCrd: is(0.15) ? one(['plain', 'keep', 'keep'] as const) : 'none',
     hasToken: is(0.5),
     ignored: ['env/', ...one([[], ['scripts/'], ['*.sql'], ['*.[st]ql', '# a comment']])],
   };
@@ -91,6 +100,9 @@ export function filesOf(
     'templates/settings.yaml': settingsOf(shape, version),
     'templates/db.yaml': shape.hasLookup && PASSWORD,
     'templates/token.yaml': shape.hasToken && TOKEN,
+    'templates/situation.yaml': shape.hasSituation && SITUATION,
+    'templates/twin.yaml': shape.hasTwin && TWIN,
+    'templates/parts.yaml': shape.templatedCrd !== 'none' && shrinkingCrdOf(shape, group, version),
     'templates/hooks.yaml': shape.hooks.map(hookOf).join('---\n'),
     'crds/things.yaml': shape.hasCrd && crdOf(group, version),
     [`charts/db-${version}.0.0.tgz`]: shape.hasSubchart && subchartOf(version),
@@ -124,7 +136,30 @@ const PASSWORD = `{{ $old := lookup "v1" "Secret" .Release.Namespace "db" }}
 apiVersion: v1
 kind: Secret
 metadata: {name: db}
-data: {random: {{ dig "data" "random" (randAlphaNum 20 | b64enc) $old }}}
+data: {random: {{ .Values.password | b64enc | default (dig "data" "random" (randAlphaNum 20 | b64enc) $old) }}}
+`;
+
+/** Other sequences add and remove types of example.com at the same time. */
+const SITUATION = `{{ $types := list }}
+{{ range .Capabilities.APIVersions }}{{ if not (contains "example" .) }}{{ $types = append $types . }}{{ end }}{{ end }}
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: situation}
+data:
+  release: {{ omit .Release "Revision" | toJson | replace .Release.Namespace "NAMESPACE" | quote }}
+  revision: "{{ .Release.Revision }}"
+  version: "{{ .Capabilities.KubeVersion }} {{ .Capabilities.KubeVersion.GitVersion }}"
+  capabilities: {{ omit (toJson .Capabilities | fromJson) "APIVersions" | toJson | quote }}
+  types: "{{ len $types }} {{ sortAlpha $types | join " " | sha256sum }}"
+  has: "{{ range list "policy/v1" "policy/v1beta1" "apps/v1/Scale" }}{{ $.Capabilities.APIVersions.Has . }} {{ end }}"
+`;
+
+const TWIN = `{{ range until 2 }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: twin}
+{{ end }}
 `;
 
 const TOKEN = `{{ $token := randAlphaNum 20 }}
@@ -181,6 +216,22 @@ spec:
   scope: Namespaced
   names: {kind: Thing, plural: things}
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {${fields.join(', ')}}}}}]
+`;
+}
+
+/** Each version drops a required field, and raises a limit. */
+function shrinkingCrdOf({ templatedCrd }: Shape, group: string, version: number): string {
+  const required = Array.from({ length: 15 - version }, (_, index) => `field${index}`);
+  const fields = required.map((name) => `${name}: {type: string, maxLength: ${version}}`);
+  const schema = `{type: object, required: [${required.join(', ')}], properties: {${fields.join(', ')}}}`;
+  return `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: parts.${group}, annotations: {${templatedCrd === 'keep' ? 'helm.sh/resource-policy: keep' : ''}}}
+spec:
+  group: ${group}
+  scope: Namespaced
+  names: {kind: Part, plural: parts}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: ${schema}}}]
 `;
 }
 

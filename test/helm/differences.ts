@@ -1,5 +1,5 @@
 import type { Facts } from './observer.ts';
-import type { Step } from './sequences.ts';
+import type { Sequence, Step } from './sequences.ts';
 
 /** One fact after a step, on both sides. */
 export interface Comparison {
@@ -8,8 +8,7 @@ export interface Comparison {
   convoy: unknown;
   /** The steps so far, with what Convoy has left after each. */
   past: readonly { step: Step; input: string; facts: Facts }[];
-  /** Whether the chart asks to keep the ConfigMap `data`. */
-  isKept: boolean;
+  sequence: Sequence;
 }
 
 interface Difference {
@@ -23,16 +22,54 @@ interface Difference {
 export const DIFFERENCES: readonly Difference[] = [
   {
     row: ['`keep` is only on the live object, or not in lower case', 'may delete the object', 'keeps it'],
-    explains: ({ fact, convoy, past, isKept }) =>
+    explains: ({ fact, convoy, past, sequence }) =>
       fact === 'ConfigMap data isNew' &&
       convoy === false &&
-      (isKept || past.some(({ step }) => step.is === 'keep by hand')),
+      (sequence.shape.keep !== '' || past.some(({ step }) => step.is === 'keep by hand')),
   },
   {
     row: ['a new version has more fields in `crds/`', 'leaves the CRD', 'adds them'],
     explains: ({ fact, convoy, past }) =>
       fact === 'fields of the CRD' &&
       convoy === Math.max(...past.map(({ step }) => (isApplied(step) ? step.input.edition.version : 0))),
+  },
+  {
+    row: [
+      'a templated CRD with `keep` drops a field',
+      'drops it, and its objects lose it',
+      'keeps the field, and applies all else',
+    ],
+    explains: ({ fact, convoy, past, sequence }) =>
+      fact === 'fields of the templated CRD' &&
+      sequence.shape.templatedCrd === 'keep' &&
+      convoy === past[0]?.facts[fact],
+  },
+  {
+    row: ['a rollback or a pin has an older CRD with `keep`', 'applies it', 'leaves the newer CRD'],
+    explains: (one) => {
+      const since = one.past.findLastIndex(({ step }) => isApplied(step) && step.outcome === 'ok');
+      return (
+        one.fact === 'rules of the templated CRD' &&
+        one.sequence.shape.templatedCrd === 'keep' &&
+        timesBack(one, since) > 0
+      );
+    },
+  },
+  {
+    row: ['a rollback or a pin', 'counts it in `.Release.Revision`', 'counts only installs and upgrades'],
+    explains: (one) => {
+      const behind = Number(one.helm) - Number(one.convoy);
+      return one.fact === 'ConfigMap situation revision' && behind > 0 && behind <= timesBack(one, 0);
+    },
+  },
+  {
+    row: ['a rollback or a pin after you have rotated a password', 'writes the old password', 'leaves yours'],
+    explains: (one) =>
+      one.fact === 'Secret db random' &&
+      one.past.some(
+        ({ step }, at) =>
+          step.is === 'rotation by hand' && step.password === one.convoy && timesBack(one, at) > 0,
+      ),
   },
   {
     row: ['a takeover with another chart or other values', 'makes new random values', 'keeps them'],
@@ -55,8 +92,24 @@ export const DIFFERENCES: readonly Difference[] = [
   { row: ['`post-install` hooks have not succeeded', 'never runs them', 'runs them with the next upgrade'] },
   { row: ['a Job or Pod of a hook still exists', 'may fail', 'replaces it after its end or timeout'] },
   { row: ['a hook has `keep`', 'recreates it', 'updates it'] },
-  { row: ['somebody edits an object', 'leaves it until the next upgrade', '[corrects it](drift.md)'] },
+  {
+    row: [
+      'you edit a value that the chart does not look up',
+      'leaves it until the next upgrade',
+      '[corrects it](drift.md)',
+    ],
+  },
 ];
+
+/** The number of pins and rollbacks from a step on. */
+function timesBack({ past, sequence }: Comparison, from: number): number {
+  const takeover = past.findIndex(({ step }) => step.is.startsWith('takeover'));
+  return past
+    .slice(Math.max(from, takeover, 0))
+    .filter(
+      ({ step }) => step.is === 'pin' || (sequence.rollsBack && isApplied(step) && step.outcome === 'after'),
+    ).length;
+}
 
 function isApplied(step: Step): step is Extract<Step, { outcome: unknown }> {
   return 'outcome' in step && step.outcome !== 'refused';

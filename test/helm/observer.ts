@@ -12,7 +12,7 @@ const KINDS = {
   Job: '/apis/batch/v1/namespaces/*/jobs',
   Deployment: '/apis/apps/v1/namespaces/*/deployments',
 };
-const OF_THE_CHART = /^(?:web|settings|data|extra|db|token|init|[az]-hook-\d)$/;
+const OF_THE_CHART = /^(?:web|settings|data|extra|db|token|init|situation|twin|[az]-hook-\d)$/;
 
 const FAIL = 'convoy.kumodo.io/test-fail';
 
@@ -20,7 +20,7 @@ interface Spec {
   activeDeadlineSeconds?: number;
   containers?: { args: string[] }[];
   template?: { spec: Spec };
-  versions?: { schema: { openAPIV3Schema: { properties: object } } }[];
+  versions?: { schema: { openAPIV3Schema: { properties: Record<string, object>; required?: string[] } } }[];
 }
 
 /** Sees what a tool does in a namespace, by the API server alone. */
@@ -73,8 +73,15 @@ export class Observer {
     this.#reportedRuns += runs.length;
     facts['hooks that ran'] = runs.map(({ name }) => name).join(' ');
     if (sequence.shape.hasCrd) {
-      const { versions = [] } = (await cluster.api.must('GET', this.#crd))['spec'] as Spec;
+      const { versions = [] } = (await cluster.api.must('GET', this.#crd('things')))['spec'] as Spec;
       facts['fields of the CRD'] = Object.keys(versions[0]?.schema.openAPIV3Schema.properties ?? {}).length;
+    }
+    if (sequence.shape.templatedCrd !== 'none') {
+      const { body } = await cluster.api.request('GET', this.#crd('parts'));
+      const { required, properties } =
+        (body['spec'] as Spec | undefined)?.versions?.[0]?.schema.openAPIV3Schema ?? {};
+      facts['rules of the templated CRD'] = JSON.stringify([required?.length, properties?.['field0']]);
+      facts['fields of the templated CRD'] = Object.keys(properties ?? {}).length;
     }
     return facts;
   }
@@ -82,11 +89,12 @@ export class Observer {
   async end(): Promise<void> {
     this.#stop.abort();
     await Promise.all(this.#watches);
-    if (this.#place.sequence.shape.hasCrd) await this.#place.cluster.api.request('DELETE', this.#crd);
+    for (const plural of ['things', 'parts'])
+      await this.#place.cluster.api.request('DELETE', this.#crd(plural));
   }
 
-  get #crd(): string {
-    return `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.${groupIn(this.#place)}`;
+  #crd(plural: string): string {
+    return `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${plural}.${groupIn(this.#place)}`;
   }
 
   #contentOf(kind: string, { data = {}, spec = {} }: ApiObject, input: string): Facts {
@@ -96,7 +104,8 @@ export class Observer {
       ([key, text]) => [key, kind === 'Secret' ? atob(text) : text] as const,
     );
     const random = new Map(texts).get('random');
-    if (random === undefined) return Object.fromEntries(texts);
+    // Only a password that a user has chosen has a dash.
+    if (random === undefined || random.includes('-')) return Object.fromEntries(texts);
     if (!this.#origins.has(random)) this.#origins.set(random, input);
     return {
       ...Object.fromEntries(texts.map(([key, text]) => [key, text.replace(random, 'RANDOM')])),

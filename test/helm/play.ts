@@ -36,9 +36,8 @@ async function play(cluster: Cluster, sequence: Sequence): Promise<string[]> {
       await Promise.allSettled(both);
       const [helm, convoy] = await Promise.all(both);
       past.push({ step, input, facts: convoy.facts });
-      const isKept = sequence.shape.keep !== '';
       const found = Object.keys({ ...helm.facts, ...convoy.facts })
-        .map((fact) => ({ fact, helm: helm.facts[fact], convoy: convoy.facts[fact], past, isKept }))
+        .map((fact) => ({ fact, helm: helm.facts[fact], convoy: convoy.facts[fact], past, sequence }))
         .filter((one) => one.helm !== one.convoy && !DIFFERENCES.some(({ explains }) => explains?.(one)))
         .map((one) => `${one.fact}: helm ${JSON.stringify(one.helm)}, Convoy ${JSON.stringify(one.convoy)}`);
       if ((helm.failure === '') !== (convoy.failure === ''))
@@ -95,6 +94,7 @@ class Side {
   async #act(tool: Tool, step: Step, index: number): Promise<string> {
     if ('outcome' in step) return await tool.apply(step.input, step.outcome, index);
     if (step.is === 'pin') return await tool.pin(step.to);
+    if (step.is === 'rotation by hand') return await tool.rotate(step.password);
     if (step.is === 'delete') return await tool.delete();
     if (!('input' in step)) {
       const { cluster, namespace } = this.#place;

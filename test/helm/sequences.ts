@@ -7,6 +7,8 @@ export interface Values {
   /** `pods`, the name of a hook, or nothing. */
   failing: string;
   limit: number;
+  /** If it is empty, the chart keeps the password that it looks up. */
+  password: string;
   security?: { runAsUser: null };
 }
 
@@ -23,6 +25,7 @@ export type Step =
   /** Nothing that Helm would see has changed, so nobody runs it. */
   | { is: 'edit of an ignored file' | 'takeover as it is' | 'revert of what was refused'; input: Input }
   | { is: 'pin'; to: number }
+  | { is: 'rotation by hand'; password: string }
   | { is: 'keep by hand' | 'delete' };
 
 export interface Sequence {
@@ -30,6 +33,8 @@ export interface Sequence {
   rollsBack: boolean;
   /** Whether `limit` is an argument of `--set`. */
   isSet: boolean;
+  /** Whether Convoy reads the values from a ConfigMap, whose text has another comment and order at each step. */
+  hasValuesFrom: boolean;
   /** How Helm has made the steps before a takeover. */
   helm: { driver: string; hasBuildMetadata: boolean; isPending: boolean };
   steps: Step[];
@@ -41,7 +46,14 @@ export function drawSequence(seed: number): Sequence {
   const shape = drawShape(chance);
   const rollsBack = is(0.5);
   const helm = { driver: one(['secret', 'configmap']), hasBuildMetadata: is(0.3), isPending: is(0.3) };
-  return { shape, rollsBack, isSet: is(0.3), helm, steps: new Story(chance, shape, rollsBack).steps() };
+  return {
+    shape,
+    rollsBack,
+    isSet: is(0.3),
+    hasValuesFrom: is(0.4),
+    helm,
+    steps: new Story(chance, shape, rollsBack).steps(),
+  };
 }
 
 /** Draws the steps that a user could take next. */
@@ -64,6 +76,7 @@ class Story {
       color: 'c0',
       extras: true,
       failing: '',
+      password: '',
       limit: chance.one([3, 10_485_760]),
       ...security,
     };
@@ -101,7 +114,8 @@ class Story {
     const others = this.#good.filter(({ input }) => idOf(input) !== idOf(this.#input));
     const last = this.#good.at(-1);
     const change = () => {
-      const input = this.#with({ extras: is(0.5) });
+      const password = is(0.4) ? `given-${this.#steps.length}` : '';
+      const input = this.#with({ extras: is(0.5), password });
       this.#apply('change', is(0.4) ? this.#newEdition(input) : input);
     };
     const revert = (input: Input) => {
@@ -125,6 +139,16 @@ class Story {
       // Helm 4 stops at a conflict if the chart has another value.
       if (this.#input.values.extras && this.#shape.keep === '')
         choices.push(() => this.#steps.push({ is: 'keep by hand' }));
+      if (this.#shape.hasLookup && this.#input.values.password === '') {
+        const rotate = () =>
+          this.#steps.push({ is: 'rotation by hand', password: `by-hand-${this.#steps.length}` });
+        const setOnce = () => {
+          const before = this.#input;
+          this.#apply('change', this.#with({ password: `given-${this.#steps.length}` }));
+          revert(before);
+        };
+        choices.push(rotate, rotate, setOnce);
+      }
       if (others.length > 0) choices.push(() => this.#pin(one(others).at));
     } else if (last !== undefined) {
       choices.push(() => revert(last.input));

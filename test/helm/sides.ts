@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { create } from 'tar';
+import { expect } from 'vitest';
 import type { Release } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { Cluster } from '../controlplane/cluster.ts';
@@ -22,6 +23,7 @@ export interface Place {
 export interface Tool {
   apply: (input: Input, outcome: Outcome, step: number) => Promise<string>;
   pin: (step: number) => Promise<string>;
+  rotate: (password: string) => Promise<string>;
   delete: () => Promise<string>;
 }
 
@@ -45,6 +47,10 @@ function valuesOf({ isSet }: Sequence, { values }: Input): { values: object; set
   return isSet ? { values: rest, set: [`limit=${limit}`] } : { values, set: [] };
 }
 
+async function editPassword({ cluster, namespace }: Place, random: string): Promise<void> {
+  await cluster.api.must('PATCH', `/api/v1/namespaces/${namespace}/secrets/db`, { stringData: { random } });
+}
+
 export class Helm implements Tool {
   readonly #place: Place;
   readonly #revisions = new Map<number, string>();
@@ -66,6 +72,8 @@ export class Helm implements Tool {
       ...['upgrade', '--install', 'app', chart, '--values', join(folder, 'values.json')],
       ...set.map((text) => `--set=${text}`),
       '--disable-openapi-validation',
+      // Helm 4 would stop at a password that was edited by hand.
+      '--force-conflicts',
       ...(rollsBack ? ['--rollback-on-failure'] : []),
     ]);
     this.#revisions.set(step, /REVISION: (\d+)/.exec(said)?.[1] ?? '');
@@ -78,7 +86,13 @@ export class Helm implements Tool {
   }
 
   async pin(step: number): Promise<string> {
-    return (await this.#run(['rollback', 'app', this.#revisions.get(step) ?? ''])).failure;
+    return (await this.#run(['rollback', 'app', this.#revisions.get(step) ?? '', '--force-conflicts']))
+      .failure;
+  }
+
+  async rotate(password: string): Promise<string> {
+    await editPassword(this.#place, password);
+    return '';
   }
 
   async delete(): Promise<string> {
@@ -122,9 +136,10 @@ export class Convoy implements Tool {
     const binaryData = { 'chart.tgz': (await readFile(file)).toString('base64') };
     await this.#releases.createConfigMap(`source-${step}`, { binaryData });
     const { values, set } = valuesOf(sequence, input);
+    const given = sequence.hasValuesFrom ? await this.#inConfigMap(values, step) : { values };
     const spec = {
       source: { configMap: { name: `source-${step}` } },
-      content: { type: 'helm', helm: { values, set, deleteHooks: true } },
+      content: { type: 'helm', helm: { ...given, set, deleteHooks: true } },
       syncPolicy: { prune: { orphaned: true } },
       healthAssessment: { deadline: input.values.failing === 'pods' ? '1s' : '1h' },
       failurePolicy: { rollback: sequence.rollsBack ? 'OnReleaseFailure' : 'Never' },
@@ -146,6 +161,24 @@ export class Convoy implements Tool {
   async delete(): Promise<string> {
     await this.#releases.deleteAndWait();
     return '';
+  }
+
+  /** Waits until Convoy has reacted, by another render or by a correction. */
+  async rotate(password: string): Promise<string> {
+    const applied = async () => (await this.#releases.get()).status?.lastSuccessful?.renderRef;
+    const before = await applied();
+    await editPassword(this.#place, password);
+    const isCorrected = async () =>
+      !JSON.stringify(await this.#releases.find('secrets/db')).includes(btoa(password));
+    await expect.poll(async () => (await applied()) !== before || (await isCorrected())).toBe(true);
+    return failureOf(await this.#releases.until(isSettled));
+  }
+
+  async #inConfigMap(values: object, step: number): Promise<object> {
+    const lines = Object.entries(values).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
+    const text = [`# step ${step}`, ...(step % 2 === 0 ? lines : lines.toReversed())].join('\n');
+    await this.#releases.createConfigMap(`values-${step}`, { data: { 'values.yaml': text } });
+    return { valuesFrom: [{ kind: 'ConfigMap', name: `values-${step}` }] };
   }
 
   async #replace(spec: object): Promise<void> {
