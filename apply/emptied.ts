@@ -1,3 +1,4 @@
+import { GROUP } from '../api/group.ts';
 import { groupOf } from '../api/object.ts';
 import { differsInBlanks, likeApply, MERGE_MANAGER } from '../engine/drift/emptied.ts';
 import { isBuiltInGroup } from '../engine/objects/builtIn.ts';
@@ -20,7 +21,8 @@ export async function applyEmptying(
   options: YieldOptions,
 ): Promise<Sent> {
   const { object } = sendable;
-  if (isBuiltInGroup(groupOf(object.apiVersion))) return await applyObject(cluster, sendable, options);
+  const group = groupOf(object.apiVersion);
+  if (isBuiltInGroup(group) && group !== GROUP) return await applyObject(cluster, sendable, options);
   // Only the caller can read the live values again.
   const tries = sendable.onlyAt === undefined ? ATTEMPTS : 1;
   // If the patch is refused, the answer to the apply stands: it is about what the user has written.

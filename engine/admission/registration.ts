@@ -100,7 +100,9 @@ export function mutatingConfiguration(registration: Registration): KubeObject {
       failurePolicy: 'Fail',
       timeoutSeconds: 5,
       reinvocationPolicy: 'IfNeeded',
-      rules: [rule([Release.plural, Fleet.plural, FleetAction.plural], ['CREATE', 'UPDATE'])],
+      rules: [
+        rule([Release.plural, Fleet.plural, FleetAction.plural, ReleaseSet.plural], ['CREATE', 'UPDATE']),
+      ],
       ...(only === undefined ? {} : { namespaceSelector: inNamespaces('In', [only]) }),
       matchConditions: [NOT_BEING_DELETED, notByController(controllerUser)],
     },

@@ -19,7 +19,7 @@ export interface MutateServices {
 
 /**
  * Adds what only the webhook knows: the waves of an object, who asked for a sync, an emergency edit or an action, and the version of a member of a Fleet.
- * Idempotent.
+ * It also restores the maps that server-side apply has emptied. Idempotent.
  */
 export async function mutate(
   request: MutableRequest,
@@ -33,6 +33,7 @@ export async function mutate(
   };
   const { patch: version, warnings } = await versionPatch(request, fleets, access);
   const patch = [
+    ...(request.emptied ?? []).map((path) => ({ op: 'add' as const, path, value: {} })),
     ...annotationPatch(request.object.metadata.annotations, wanted),
     ...(is('FleetAction', request) ? [...actorPatch(request), ...ownerPatch(request, fleets)] : []),
     ...version,

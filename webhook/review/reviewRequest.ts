@@ -1,6 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { emptiedMaps, nullWarnings } from '../../engine/admission/lostNulls.ts';
 import type { Review } from '../../engine/admission/review.ts';
 import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
@@ -34,6 +35,10 @@ export interface ReviewedRequest extends AdmissionRequest {
   hasFleetVerb?: boolean;
   /** Where the version of a Fleet can be written. */
   slots?: Slots;
+  /** See emptiedMaps. */
+  emptied?: string[];
+  /** See nullWarnings. A dropped null leaves the spec as it was, so that there is no review. */
+  lostNulls?: string[];
   /** Why it could not be reviewed. */
   obstacle?: AdmissionDecision;
 }
@@ -59,6 +64,11 @@ export async function reviewRequest(
     isFleetEdit: isFleetEdit(object, oldObject),
     ...(object !== undefined && places.length > 0 && { slots: slotsOf(places, object, oldObject) }),
     ...fleetOf(object),
+    ...(kind.group === GROUP &&
+      object !== undefined &&
+      (isValidated
+        ? { lostNulls: nullWarnings(object, oldObject) }
+        : { emptied: emptiedMaps(object, oldObject) })),
   };
 }
 

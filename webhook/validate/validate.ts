@@ -91,7 +91,10 @@ function decrypts(object: ReviewedRequest['object']): boolean {
   );
 }
 
-function validateWrite({ object, oldObject, review }: ReviewedRequest, now: Date): AdmissionDecision {
+function validateWrite(
+  { object, oldObject, review, lostNulls = [] }: ReviewedRequest,
+  now: Date,
+): AdmissionDecision {
   if (object === undefined) return ALLOWED;
   const request = syncRequestProblem(object, oldObject);
   const unread = request === undefined ? [] : [request];
@@ -100,7 +103,7 @@ function validateWrite({ object, oldObject, review }: ReviewedRequest, now: Date
     ...allowedDriftProblems(object, oldObject, now.getTime()),
     ...(review?.problems ?? []),
   ];
-  const warnings = review?.warnings ?? [];
+  const warnings = [...lostNulls, ...(review?.warnings ?? [])];
   return problems.length === 0
     ? { allowed: true, warnings }
     : { allowed: false, reason: 'Invalid', message: listed(problems), warnings };

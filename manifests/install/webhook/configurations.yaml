@@ -74,6 +74,7 @@ webhooks:
           - releases
           - fleets
           - fleetactions
+          - releasesets
         operations:
           - CREATE
           - UPDATE

@@ -230,3 +230,24 @@ test('the requester of a sync is the authenticated user, regardless of what the 
   await annotate(`${SYNC}-`);
   expect(await requester()).toBeUndefined();
 });
+
+test('Server-side apply can remove the last entry of a map, and a null that kubectl apply drops gets a warning', async () => {
+  const apply = (values: object, healthAssessment: object, ...flags: string[]) => {
+    const spec = {
+      source: { configMap: { name: 'chart' } },
+      suspend: true,
+      content: { type: 'helm', helm: { values } },
+      healthAssessment,
+    };
+    return admission.kubectl(['apply', ...flags, '-n', admission.namespace, '-f', '-'], {
+      stdin: JSON.stringify(release(spec, { name: 'shop' })),
+    });
+  };
+  await apply({ a: 1 }, { stableFor: '1s' }, '--server-side');
+  expect(await apply({}, {}, '--server-side')).toMatchObject({ code: 0, stderr: '' });
+  const { spec } = await get(`${releasesPath(admission.namespace)}/shop`);
+  expect(spec).toEqual(
+    expect.objectContaining({ content: { type: 'helm', helm: { values: {} } }, healthAssessment: {} }),
+  );
+  expect((await apply({ limits: null }, {})).stderr).toContain('kubectl apply has dropped limits=null');
+});
