@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { FairTurns, type WorkOf } from '../queue/fairTurns.ts';
 import type { MemoryGuard } from './memoryGuard.ts';
 import { Sandbox, type SandboxLimits } from './sandbox.ts';
@@ -34,6 +35,7 @@ export class Sandboxes<Job, Result> {
   readonly #idle = new Map<Sandbox, NodeJS.Timeout>();
   /** Resolves when a job ends. */
   #freed = Promise.withResolvers<undefined>();
+  #freedMs = -Infinity;
   #startedMs = -Infinity;
 
   constructor(options: SandboxesOptions) {
@@ -68,16 +70,18 @@ export class Sandboxes<Job, Result> {
 
   /**
    * Takes the process that has worked last, so that the others end if one is enough. Most jobs are shorter than the start of a process, so
-   * another one starts only if a job has waited that long, and not before the last one has had time to help. A group
-   * that is served already waits longer: otherwise each slow start would cause the next one.
+   * another one starts only if a job has waited that long, and not before the last one has had time to help. Without a free core, it
+   * would only take memory, so it then starts only if the running jobs do not end.
    */
   async #take(group: string): Promise<Sandbox> {
     const askedMs = performance.now();
     for (;;) {
       const idle = [...this.#idle.keys()].findLast(({ isOver }) => !isOver);
-      const helpsMs =
-        this.#startedMs + (this.#busy.values().some((one) => one === group) ? WARM_MS : START_MS);
-      const waitMs = Math.max(askedMs + START_MS, helpsMs) - performance.now();
+      const isServed = this.#busy.values().some((one) => one === group);
+      const hasCore = this.#busy.size + 1 < availableParallelism();
+      const helpsMs = this.#startedMs + (isServed || !hasCore ? WARM_MS : START_MS);
+      const sinceMs = hasCore ? askedMs : Math.max(askedMs, this.#freedMs);
+      const waitMs = Math.max(sinceMs + START_MS, helpsMs) - performance.now();
       if (idle !== undefined || this.#busy.size === 0 || waitMs <= 0) return this.#open(idle, group);
       await within(this.#freed.promise, waitMs);
     }
@@ -97,6 +101,7 @@ export class Sandboxes<Job, Result> {
   #keep(sandbox: Sandbox): void {
     const { idleMs, lingerMs = 0 } = this.#options;
     this.#busy.delete(sandbox);
+    this.#freedMs = performance.now();
     this.#freed.resolve(undefined);
     this.#freed = Promise.withResolvers();
     if (sandbox.isOver) return;
