@@ -126,3 +126,6 @@ export const VERSION_PATTERN = '^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$';
 
 /** The name of an object: a DNS subdomain. */
 export const NAME_PATTERN = '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$';
+
+/** Kinds that the status lists as looked up by a chart. */
+export const MAX_LOOKED_UP_KINDS = 20;

@@ -15,6 +15,7 @@ import {
   MAX_HOOKS,
   MAX_DEPENDENCIES,
   MAX_JOBS,
+  MAX_LOOKED_UP_KINDS,
   MAX_MISSING_TYPES,
   MAX_REPORTING_PODS,
   MAX_REQUEST_ID,
@@ -260,6 +261,7 @@ const notified = object('What the receivers of spec.notifications were told.', {
 
 const chartRender = object('A render of the chart.', {
   input: digest('Digest of the files of the chart, the values, the release name and the namespace.'),
+  alias: optional(digest('The digest that the input has today, if it was first rendered before format 5.')),
   revision: integer('The `.Release.Revision` that its templates see.', { minimum: 1 }),
   hooks: optional(
     oneOf('Which hooks of the chart it has; if absent, those of both install and upgrade.', [
@@ -282,6 +284,13 @@ const chartRender = object('A render of the chart.', {
       'Phases whose hooks have succeeded; they do not run again for this input.',
       oneOf('A phase.', ['preSync', 'postSync'] as const),
       { maxItems: 2 },
+    ),
+  ),
+  lookups: optional(
+    list(
+      'Kinds that the templates of a stored output may look up. An edit of such an object is shown to the chart before it is corrected.',
+      string('A kind, or * for any.', 63),
+      { maxItems: MAX_LOOKED_UP_KINDS },
     ),
   ),
   missingTypes: optional(

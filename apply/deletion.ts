@@ -1,7 +1,9 @@
 import pMap from 'p-map';
 import { PRUNE, PRUNE_DISABLED } from '../api/annotations.ts';
 import type { InventoryEntry } from '../api/inventory.ts';
-import { describe, isNamespace, type ObjectKey } from '../api/object.ts';
+import { describe, isNamespace, type KubeObject, type ObjectKey } from '../api/object.ts';
+import { isOwnedBy } from '../api/ownership.ts';
+import { wasHook } from '../engine/render/markHook.ts';
 import {
   deletionRankOf,
   type HomeNamespace,
@@ -18,7 +20,7 @@ import type { DeletionDecision, DeletionScope } from './deletionScope.ts';
 import { entryKey, isUnproven } from './inventory.ts';
 import { LiveObjects, outlineOf } from './liveObjects.ts';
 import { otherOwner, type OwnerSearch } from './ownership.ts';
-import { instancesLeft, instancesText, keptInside } from './takenAlong.ts';
+import { instancesLeft, instancesText, isKept, keptInside } from './takenAlong.ts';
 import { wantedNamespace } from './targetNamespace.ts';
 import { withTies } from './ties.ts';
 import { isLastingHook } from '../engine/render/chartObjects.ts';
@@ -98,7 +100,11 @@ async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): 
       why: `${firstOf(kept)} in it says ${PRUNE}: ${PRUNE_DISABLED}, or that another tool keeps it`,
     };
   const { found, more } = await instancesLeft(cluster, target.live, signal);
-  const instances = { found: found.filter(({ live }) => !deletedBefore.has(live.metadata.uid ?? '')), more };
+  // Nothing else deletes an instance that is a hook of the Release, so it goes with its CRD, as under Helm.
+  const goes = (live: KubeObject): boolean =>
+    deletedBefore.has(live.metadata.uid ?? '') ||
+    (!more && wasHook(live) && isOwnedBy(live, release) && !isKept(live, release));
+  const instances = { found: found.filter(({ live }) => !goes(live)), more };
   if (instances.found.length === 0) return decision;
   const why = instancesText(instances);
   const advice = `delete them, or annotate the CRD ${PRUNE}: ${PRUNE_DISABLED}`;

@@ -18,14 +18,14 @@ export async function asShared(
   cluster: TargetCluster,
   { object, shared }: PlannedObject,
   body: string,
-  options: SendOptions & { isGoingBack?: boolean },
+  options: SendOptions & { isGoingBack?: boolean; wasApplied?: boolean },
 ): Promise<string | Sent> {
-  const { isGoingBack = false, signal } = options;
+  const { isGoingBack = false, wasApplied = false, signal } = options;
   if (shared === undefined) return body;
   const { resource, live } = await liveOf(cluster, object, signal);
   if (live === undefined) return body;
   const wanted = parseJson(body) as KubeObject;
-  const decision = decideDefinition(wanted, live, { ...shared, isGoingBack });
+  const decision = decideDefinition(wanted, live, { ...shared, isGoingBack, wasApplied });
   if ('apply' in decision) return canonicalJson(decision.apply);
   const { notice, isNewer } = decision;
   const notRestored = 'it stays as it is: its objects would lose fields';

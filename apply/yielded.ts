@@ -7,7 +7,13 @@ import { anchored } from '../engine/drift/anchors.ts';
 import { besideEdits } from '../engine/drift/besideEdits.ts';
 import { mayKeepLeftovers, replaceLeftovers } from '../engine/drift/leftovers.ts';
 import { withIgnoredKeys, withSteered } from '../engine/drift/steered.ts';
-import { pathIntoAtomic, withoutFilled, yieldedManifest, REPLICAS } from '../engine/drift/yielded.ts';
+import {
+  pathIntoAtomic,
+  withEditedData,
+  withoutFilled,
+  yieldedManifest,
+  REPLICAS,
+} from '../engine/drift/yielded.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
@@ -26,12 +32,12 @@ import { valueAt } from '../engine/objects/pointer.ts';
  */
 export async function withoutYielded(
   cluster: TargetCluster,
-  { object, yielded, steered, isSteered, allowed, placeholders }: PlannedObject,
+  { object, yielded, steered, isSteered, allowed, placeholders, keepsEdits }: PlannedObject,
   body: string,
   options: YieldOptions,
 ): Promise<Sendable & { readAt?: string }> {
   const mayKeep = options.isChange === true && mayKeepLeftovers(object);
-  const isShared = (yielded ?? steered ?? allowed ?? placeholders) !== undefined;
+  const isShared = (yielded ?? steered ?? allowed ?? placeholders ?? keepsEdits) !== undefined;
   if (!isShared && !mayKeep) return { object, body };
   // The right to patch is enough to apply a workload.
   const { live } =
@@ -41,7 +47,8 @@ export async function withoutYielded(
   if (live === undefined) return { object, body };
   const whole = parseJson(body) as KubeObject;
   if (mayKeep) replaceLeftovers(whole, live, FIELD_MANAGER);
-  const unfilled = withoutFilled(whole, live, placeholders ?? [], FIELD_MANAGER);
+  const kept = keepsEdits === true ? withEditedData(whole, live, FIELD_MANAGER) : whole;
+  const unfilled = withoutFilled(kept, live, placeholders ?? [], FIELD_MANAGER);
   // A 0 that the source drops does not stay: an autoscaler never scales from it.
   const isUnparked =
     options.isChange === true && valueAt(live, REPLICAS) === 0 && valueAt(whole, REPLICAS) === undefined;

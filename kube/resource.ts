@@ -34,6 +34,8 @@ export interface ApiResource {
   plural: string;
   namespaced: boolean;
   verbs: string[];
+  /** Other kinds that its subresources have, such as `Scale`. */
+  subresourceKinds?: string[];
 }
 
 /** For example `apps/v1` or `v1`. */

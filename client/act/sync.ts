@@ -1,4 +1,5 @@
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
+import { hasFailedDeleteHook } from '../../engine/hooks/chartHook.ts';
 import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
@@ -28,7 +29,7 @@ export interface Asked {
 /**
  * Requests a sync. Joins an equivalent pending request, or writes a new one. The write includes the resourceVersion that was
  * read, so that it cannot overwrite a request that another user made in the meantime.
- * @throws CliProblem if the Release does not exist or is being deleted, and the errors of KubeClient
+ * @throws CliProblem if the Release does not exist, or is being deleted and has no hook to run again, and the errors of KubeClient
  */
 export async function requestSync(
   session: Session,
@@ -38,7 +39,7 @@ export async function requestSync(
   const wish: SyncWish = { id: randomUUID(), force, ...(rerender === true && { rerender }) };
   return await despiteConflicts(async () => {
     const release = await getRelease(session, name);
-    rejectDeleted(release);
+    if (!hasFailedDeleteHook(release.status?.hooks)) rejectDeleted(release);
     const decision = joinOrReplace(release.metadata.annotations?.[SYNC], handledIds(release), wish);
     if ('join' in decision) return { request: decision.join, joined: true, release };
     return { request: decision.write, joined: false, release: await write(session, release, decision.write) };
@@ -46,8 +47,9 @@ export async function requestSync(
 }
 
 /** Ids of the requests that the controller has handled. */
-export function handledIds({ status }: Release): string[] {
-  return (status?.sync?.recent ?? []).map(({ id }) => id);
+export function handledIds({ metadata, status }: Release): string[] {
+  const ofDeletion = metadata.deletionTimestamp === undefined ? undefined : status?.hookSync?.request;
+  return (status?.sync?.recent ?? []).map(({ id }) => id).concat(ofDeletion ?? []);
 }
 
 async function write({ client }: Session, { metadata }: Release, request: SyncRequest): Promise<Release> {
@@ -96,6 +98,11 @@ export class SyncFollower {
 
   /** @param release the current state; must not be older than in the previous call */
   see(release: Release): SyncState {
+    const { hookSync, hooks } = release.status ?? {};
+    if (release.metadata.deletionTimestamp !== undefined && hookSync?.request === this.#id)
+      return hasFailedDeleteHook(hooks)
+        ? { phase: 'failed', why: readinessOf(release).message }
+        : { phase: 'running' };
     const taken = this.#findHandled(release);
     if (taken !== undefined) return this.#evaluate(taken, release);
     this.#readyBefore = readyText(release);

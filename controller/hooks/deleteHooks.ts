@@ -85,8 +85,7 @@ async function runPhase(
     return { message, resume: 'event', dueAt };
   }
   const { name, namespace = '' } = release.metadata;
-  const request = JSON.stringify({ id: `again-${Date.parse(due.status.startedAt ?? '')}` });
-  const again = `to run it again: kubectl -n ${namespace} annotate --overwrite release ${name} '${SYNC}=${request}'`;
+  const again = `to run it again: kubectl convoy release sync ${name} -n ${namespace}`;
   return { message: [failureText(due.status), again, without(release)].join('\n'), resume: 'event' };
 }
 

@@ -51,7 +51,7 @@ export interface Following {
 export interface ReleaseObjects {
   get: (key: ObjectKey) => TrackedObject | undefined;
   /** True if changes of the object wake the Release; if not, the object has to be polled. */
-  isWatched: (planned: PlannedObject) => boolean;
+  isWatched: (planned: Pick<PlannedObject, 'key' | 'object'>) => boolean;
 }
 
 /**

@@ -111,6 +111,11 @@ export class TrackedObject {
     return this.#baseline?.uid ?? '';
   }
 
+  /** The resourceVersion with which it was last seen. */
+  get seenVersion(): string | undefined {
+    return this.#seen?.resourceVersion;
+  }
+
   /** The field manager other than Convoy that changed it last; '' if there is none. */
   get editor(): string {
     return this.#editor;

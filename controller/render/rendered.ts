@@ -1,3 +1,4 @@
+import { keyString, type ObjectKey } from '../../api/object.ts';
 import type { ChartRender } from '../../api/release.ts';
 import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
 
@@ -12,6 +13,12 @@ export interface PreparedRender extends ReleaseRender {
   secrets: readonly string[];
   /** Undefined unless it was made from a chart. */
   chart?: ChartRender;
+  /** The edits of looked-up objects that came before it, see editId; undefined if they are not known. */
+  edits?: readonly string[] | undefined;
+}
+
+export function editId(key: ObjectKey, resourceVersion = ''): string {
+  return `${resourceVersion} ${keyString(key)}`;
 }
 
 /** True if many reconciles with renders of this size can run in parallel. */

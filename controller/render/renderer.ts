@@ -46,6 +46,8 @@ export interface RendererInput {
   chart: Omit<ChartContext, 'steps'>;
   /** Stores an output of helm that cannot be made again. */
   keep: (output: PackedRender) => Promise<void>;
+  /** See editsOf. A cached render only counts if it was made after all of them. */
+  edits?: ((cached: PreparedRender) => Promise<string[]>) | undefined;
 }
 
 /** Renders sources and reads stored renders, and caches the latest results of sources. */
@@ -88,8 +90,11 @@ export class Renderer {
     const plain = renderJobOf(release, { source, variables }, await servedScopes(cluster));
     const id = digestOf(release, plain, input);
     const kept = this.#cache.get(id);
-    if (kept !== undefined && isRecorded(kept, release) && hasScopes(kept, plain.scopes)) {
+    const edits = kept && (await input.edits?.(kept));
+    const knowsEdits = (edits ?? []).every((edit) => kept?.edits?.includes(edit));
+    if (kept !== undefined && knowsEdits && isRecorded(kept, release) && hasScopes(kept, plain.scopes)) {
       chart.hide(kept.secrets);
+      kept.edits ??= edits;
       return kept;
     }
     const startedMs = performance.now();
@@ -137,6 +142,7 @@ export class Renderer {
       const { render, output, isStored } = built.chart;
       if (render.output !== undefined && !isStored) await input.keep(output);
       rendered.chart = { ...render, renderRef: result.renderRef };
+      rendered.edits = edits;
     }
     // A render with unknown kinds is not cached: their CRDs may be installed soon.
     if (rendered.unknown.size === 0) this.#cache.set(id, rendered);

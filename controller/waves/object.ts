@@ -2,6 +2,9 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
 import { sendObject } from '../../apply/updatePolicy.ts';
+import { isConfig } from '../../engine/chart/output.ts';
+import { isLookedUp } from '../../engine/objects/helmAnnotations.ts';
+import { editId } from '../render/rendered.ts';
 import { appliedAt } from '../../engine/drift/mark.ts';
 import { isJob } from '../../engine/health/workloads.ts';
 import { mayBeRule, rulesFor } from '../../engine/plan/admissionRules.ts';
@@ -113,12 +116,22 @@ export class ObjectApplier {
   /** True if the object needs no apply. Objects that others need are applied until they are known to be ready. */
   #isAsWanted(planned: PlannedObject, tracked: TrackedObject, sent: SentApply): boolean {
     const { key } = planned;
-    if (!this.#observer.isWatched(planned) || !tracked.isUnchanged(sent.digest, sent.spared)) return false;
+    if (!this.#observer.isWatched(planned)) return false;
+    if (!tracked.isUnchanged(sent.digest, sent.spared))
+      return tracked.wasSent(sent.digest) && this.#isEditedSinceRender(planned, tracked);
     return (
       !this.#prerequisites.isNeeded(key) ||
       this.#prerequisites.isUsable(key) ||
       tracked.healthFor(sent.renderRef)?.state === 'Healthy'
     );
+  }
+
+  /** The chart has to see a new password before it is corrected. The edit has queued the reconcile that renders again. */
+  #isEditedSinceRender({ key, object }: PlannedObject, tracked: TrackedObject): boolean {
+    const { chart, edits } = this.#current.rendered;
+    if (edits === undefined || !isConfig(object) || !isLookedUp(key, chart?.lookups)) return false;
+    const isEdited = tracked.exists && tracked.editor !== '' && tracked.drift !== undefined;
+    return isEdited && !edits.includes(editId(key, tracked.seenVersion));
   }
 
   async #send(planned: PlannedObject, mayRetry: boolean): Promise<boolean> {

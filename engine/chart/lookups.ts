@@ -1,8 +1,10 @@
 import { posix } from 'node:path';
+import { MAX_LOOKED_UP_KINDS } from '../../api/limits.ts';
+import { ANY_KIND } from '../objects/helmAnnotations.ts';
 import { isMap } from '../objects/value.ts';
 import type { SourceFile } from '../source/files.ts';
 import { textOf } from './chart.ts';
-import { partOfChart, withCallsPiped } from './templates.ts';
+import { mapTemplates, parenthesesPattern, STRING_PATTERN, withCallsPiped } from './templates.ts';
 
 // helm has no access to the cluster. So each call of `lookup` reads a table of answers, and fails with its question if the table lacks it.
 // Convoy then adds the answer, and runs helm again (docs/reference/content-helm.md, "lookup").
@@ -36,13 +38,7 @@ export function withAnswers(
   { answers, values }: { answers: Answers; values: readonly string[] },
 ): readonly SourceFile[] {
   const piped = (files: readonly SourceFile[], name: string, pipeline: string): SourceFile[] =>
-    files.map((file) => {
-      const part = partOfChart(file.path, folder);
-      if (part !== 'template' && part !== 'notes') return file;
-      const text = textOf(file);
-      const content = text.includes(name) ? withCallsPiped(text, new Map([[name, pipeline]])) : text;
-      return content === text ? file : { ...file, content };
-    });
+    mapTemplates(files, folder, (text) => withCallsPiped(text, new Map([[name, pipeline]])));
   let files = piped(chart, 'lookup', LOOKUP);
   if (mayLookUp(files) || values.some((text) => IN_DATA.test(text))) files = piped(files, 'tpl', TPL);
   if (files.every((file, index) => file === chart[index])) return chart;
@@ -56,6 +52,16 @@ export function withAnswers(
 /** Whether the chart may call `lookup`. */
 export function mayLookUp(chart: readonly SourceFile[]): boolean {
   return chart.some((file) => !file.path.endsWith('.md') && IN_DATA.test(textOf(file)));
+}
+
+const KIND_IN_CALL = /(?<![\w.$])lookup\s+(?:[\w./$"`\\-]+\s+\\*["`](\w{1,63})\\*["`]|\\*["`$.(])/g;
+
+/** The kinds that a chart may look up, or `*` if it computes one. @param values texts of values files and assignments */
+export function kindsLookedUp(chart: readonly SourceFile[], values: readonly string[]): string[] {
+  const texts = [...chart.filter(({ path }) => !path.endsWith('.md')).map(textOf), ...values];
+  const calls = texts.flatMap((text) => (text.includes('{{') ? [...text.matchAll(KIND_IN_CALL)] : []));
+  const kinds = new Set(calls.map(([, kind = ANY_KIND]) => kind));
+  return kinds.has(ANY_KIND) || kinds.size > MAX_LOOKED_UP_KINDS ? [ANY_KIND] : [...kinds].sort();
 }
 
 /** The question with which helm has failed; undefined if it has failed for another reason. */
@@ -89,10 +95,7 @@ function helpersFor(answers: Answers): string[] {
   return [lookup.join('') + TPL_HELPER, ...parts];
 }
 
-const STRING = '"(?:\\\\.|[^"\\\\])*"|`[^`]*`';
-const nested = (depth: number): string =>
-  `\\((?:${STRING}|[^()"\`]${depth === 0 ? '' : `|${nested(depth - 1)}`})*\\)`;
-const CALL = `(\\{\\{(?:[^}]*?[^\\w.$}])?)lookup((?:\\s+(?:${STRING}|[\\w.$]+|${nested(4)}[\\w.]*)){3,4})`;
+const CALL = `(\\{\\{(?:[^}]*?[^\\w.$}])?)lookup((?:\\s+(?:${STRING_PATTERN}|[\\w.$]+|${parenthesesPattern(4)}[\\w.]*)){3,4})`;
 /** Does to the text of a `tpl` what withCallsPiped does to templates. Each pass replaces one call in each action. */
 const TPL_HELPER = [
   '{{ define "convoy.tpl" }}{{ $text := first . }}{{ range until (ternary 8 0 (contains "lookup" $text)) }}',

@@ -9,6 +9,8 @@ import { managedFieldsOf } from './mark.ts';
 
 // The CRDs that a chart never deletes are shared, and keep their fields (docs/reference/content-helm.md, "CRDs").
 
+const HELM_RELEASE = 'meta.helm.sh/release-name';
+
 export interface Sharing {
   /** The Helm release whose CRDs are taken over. */
   helmRelease: string;
@@ -21,23 +23,34 @@ export type DefinitionDecision =
   /** `notice`: why it lacks something of the chart. */
   | { notice: string | undefined; isNewer: boolean };
 
-/** What becomes of a CRD that exists. @param wanted with the labels of its Release */
+/**
+ * What becomes of a CRD that exists.
+ * @param wanted with the labels of its Release
+ * @param wasApplied for this render. What it has gained since is then from another Release
+ */
 export function decideDefinition(
   wanted: KubeObject,
   live: KubeObject,
-  { isGoingBack, ...sharing }: Sharing & { isGoingBack: boolean },
+  { isGoingBack, wasApplied = false, ...sharing }: Sharing & { isGoingBack: boolean; wasApplied?: boolean },
 ): DefinitionDecision {
   const [own, others] = [fieldsOf(wanted), fieldsOf(live)];
   const gains = [...own].some((field) => !others.has(field));
   const isNewer = [...others].some((field) => !own.has(field));
+  const owner = labelledOwner(live);
+  const isOwn =
+    owner === ''
+      ? live.metadata.annotations?.[HELM_RELEASE] === sharing.helmRelease
+      : owner === labelledOwner(wanted);
+  // For a CRD that its chart upgrades, fewer fields do not mean an older version.
+  const isUpgraded = sharing.takesAny && isOwn && !wasApplied;
   const stays = (why?: string): DefinitionDecision => ({
     notice:
-      gains && why !== undefined
-        ? `it lacks fields that the chart has, but stays as it is: ${why}`
+      (gains || isUpgraded) && why !== undefined
+        ? `it ${gains ? 'lacks fields that the chart has' : 'differs from the chart'}, but stays as it is: ${why}`
         : undefined,
     isNewer,
   });
-  if (isGoingBack || (isNewer && !gains)) return stays();
+  if (isGoingBack || (isNewer && !gains && !isUpgraded)) return stays();
   const tool = sharing.takesAny ? undefined : otherTool(live, sharing);
   if (tool !== undefined)
     return stays(`it is of ${tool} – update it there, or annotate it here with ${ADOPTION_POLICY}: Always`);
@@ -47,7 +60,6 @@ export function decideDefinition(
     return stays(
       `objects are stored in version ${dropped} – migrate them, and take it out of status.storedVersions`,
     );
-  const owner = labelledOwner(live);
   const isOfOther =
     owner !== '' &&
     owner !== labelledOwner(wanted) &&
@@ -66,7 +78,7 @@ const FREE = [FIELD_MANAGER, 'helm', 'helm-controller'];
 
 function otherTool(live: KubeObject, { helmRelease }: Sharing): string | undefined {
   if (labelledOwner(live) !== '') return undefined;
-  const ofHelm = live.metadata.annotations?.['meta.helm.sh/release-name'];
+  const ofHelm = live.metadata.annotations?.[HELM_RELEASE];
   if (ofHelm !== undefined) return ofHelm === helmRelease ? undefined : `the Helm release ${ofHelm}`;
   const writer = managedFieldsOf(live).find(
     ({ manager = '', fieldsV1 }) =>

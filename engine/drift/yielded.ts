@@ -34,6 +34,16 @@ export function withoutFilled(
   return yieldedManifest(manifest, since, filled, manager);
 }
 
+/** A Secret with the live values of those of its keys that others have written. */
+export function withEditedData(secret: KubeObject, live: KubeObject, manager: string): KubeObject {
+  const [{ data }, { data: now }] = [secret, live];
+  if (!isMap(data) || !isMap(now)) return secret;
+  const { others } = ownersOf(live, manager);
+  const isEdited = (key: string): boolean => others.some((set) => set['f:data']?.[`f:${key}`] !== undefined);
+  const edited = Object.entries(now).filter(([key]) => Object.hasOwn(data, key) && isEdited(key));
+  return { ...secret, data: { ...data, ...Object.fromEntries(edited) } };
+}
+
 /** The sets of fields of a manager, and those of all others. */
 export function ownersOf(live: KubeObject, manager: string): Owners {
   const entries = managedFieldsOf(live).filter(({ subresource }) => subresource !== 'status');

@@ -1,3 +1,4 @@
+import { DELETE_PHASES } from '../../api/annotations.ts';
 import { groupOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { deletePoliciesOf, keptBy, runsToEnd } from '../objects/helmAnnotations.ts';
@@ -74,4 +75,9 @@ export function hookKey({ namespace, name, job, object }: HookStatus): ObjectKey
 export function isSpent({ state, uid, object }: HookStatus): boolean {
   if (uid === undefined || object === undefined || object.deleted === true) return false;
   return object.deleteIf?.some((result) => result === state) === true;
+}
+
+/** Whether a deletion waits for a user, who can run its hook again with a sync request. */
+export function hasFailedDeleteHook(hooks: readonly HookStatus[] = []): boolean {
+  return hooks.some(({ phase, state }) => DELETE_PHASES.some((one) => one === phase) && state === 'Failed');
 }

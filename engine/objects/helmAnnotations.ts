@@ -44,3 +44,10 @@ const IN_CRDS = /^(?:[^/]+\/)?(?:charts\/[^/]+\/)*crds\//;
 export function isInCrds(path: string): boolean {
   return IN_CRDS.test(path);
 }
+
+export const ANY_KIND = '*';
+
+/** Whether a chart may call `lookup` for an object. @param lookups see `status.chart.renders` */
+export function isLookedUp({ kind }: Pick<KubeObject, 'kind'>, lookups: readonly string[] = []): boolean {
+  return lookups.includes(kind) || lookups.includes(ANY_KIND);
+}

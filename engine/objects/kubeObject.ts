@@ -92,6 +92,8 @@ function typeName(value: unknown): string {
 export interface SourceObject {
   object: KubeObject;
   where: string;
+  /** The metadata with its nulls, if it had any. */
+  writtenMetadata?: KubeObject['metadata'];
   /** See TextFile. */
   madeBy?: 'kustomize' | 'helm' | 'sops' | undefined;
   /** Set for the objects of a chart. */

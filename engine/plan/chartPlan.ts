@@ -1,9 +1,10 @@
 import type { Release } from '../../api/release.ts';
-import { isKeptByHelm, keptBy } from '../objects/helmAnnotations.ts';
+import { isKeptByHelm, isLookedUp, keptBy } from '../objects/helmAnnotations.ts';
 import { escapedKey } from '../objects/pointer.ts';
 import { isDefinition } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
 import { contentTypeOf } from '../source/contentType.ts';
+import { isSecretObject } from '../source/secretObject.ts';
 import { objectsOfPlan, type Plan, type PlannedObject, toWaves, withIgnoredFields } from './plan.ts';
 
 /** The plans of charts whose renders are still in memory. */
@@ -23,7 +24,23 @@ export function planFor(plan: Plan, release: Release): Plan {
     known = { settings, plan: { ...plan, waves: toWaves(planned) } };
     ofCharts.set(plan, known);
   }
-  return withIgnoredFields(known.plan, release);
+  return withIgnoredFields(
+    spec.pin === undefined ? known.plan : withEditedSecrets(known.plan, release),
+    release,
+  );
+}
+
+/**
+ * The plan of a stored version. Its chart cannot be asked whether it keeps an edited password, so all values that others have written to
+ * its Secrets stay (docs/reference/content-helm.md, "Rotate a password").
+ */
+export function withEditedSecrets(plan: Plan, { status }: Release): Plan {
+  const lookups = status?.chart?.renders.flatMap((render) => render.lookups ?? []);
+  if (!isLookedUp({ kind: 'Secret' }, lookups)) return plan;
+  const planned = objectsOfPlan(plan).map((one) =>
+    isSecretObject(one.object) ? { ...one, keepsEdits: true } : one,
+  );
+  return { ...plan, waves: toWaves(planned) };
 }
 
 function ofChart(

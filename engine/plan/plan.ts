@@ -117,6 +117,8 @@ export interface PlannedObject extends Operated {
   allowed?: string[];
   /** JSON pointers to the empty strings of a chart, which others may fill. */
   placeholders?: string[];
+  /** The values of this Secret that others have written stay. */
+  keepsEdits?: boolean;
   /** Set for a CRD that a chart shares with others. */
   shared?: Sharing;
 }

@@ -54,7 +54,8 @@ export function withoutNulls<T extends KubeObject>(object: T): T {
   return rules === undefined ? whole : (clean(whole, '', rules) as T);
 }
 
-function cleanMetadata(metadata: KubeObject['metadata']): KubeObject['metadata'] {
+/** A label or an annotation that is null becomes an empty text, as in the API server. */
+export function cleanMetadata(metadata: KubeObject['metadata']): KubeObject['metadata'] {
   let result = clean(metadata, 'metadata', OF_KUBERNETES) as KubeObject['metadata'];
   for (const field of ['labels', 'annotations'] as const) {
     const entries = Object.entries<string | null>(result[field] ?? {});

@@ -5,10 +5,13 @@ import { mutate } from '../mutations/mutate.ts';
 import { sortObjects } from '../objects/canonical.ts';
 import { problem, Problems, tooLarge } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
+import { runsToEnd } from '../objects/helmAnnotations.ts';
+import { sameJson } from '../objects/value.ts';
 import { chartPhasesOf, readAnnotations } from '../plan/annotations.ts';
 import type { TextFile } from '../source/files.ts';
 import { adoptCharts, misplacedHooks, isSyncHookOfChart, passHookToItems } from './chartObjects.ts';
 import { type NamespaceOptions, placeInNamespaces } from './namespace.ts';
+import { asWritten, withCleanMetadata } from './metadata.ts';
 import { normalise } from './normalise.ts';
 import { withoutNulls } from './nulls.ts';
 import { toObjects, tooMany } from './toObjects.ts';
@@ -84,12 +87,13 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const unknown = new Set<unknown>(prepare(sources, run));
   if (options.compatibility?.includes('ArgoCD') === true)
     moveNeedsAhead(sources.map(({ object }) => object).filter((object) => !isHook(object)));
-  const written = sortObjects(sources.map(({ object }) => object));
+  const origins = new Map<unknown, KubeObject>(sources.map((source) => [asWritten(source), source.object]));
+  const written = sortObjects([...origins.keys()] as KubeObject[]);
   const objects = written.map(withoutNulls);
   warnings.push(...ignoredKeepMarks(objects));
   // The type of a hook is only needed if it runs.
   const isUnknown = (object: KubeObject, index: number): boolean =>
-    unknown.has(written[index]) && chartPhasesOf(object) === undefined;
+    unknown.has(origins.get(written[index])) && chartPhasesOf(object) === undefined;
   if (objects.every(isHook) && !mayBeEmpty) throw emptyRender(objects);
   return { objects, written, warnings, unknown: objects.filter(isUnknown), skipped };
 }
@@ -147,26 +151,34 @@ function adopted(texts: readonly TextFile[], run: Run): { found: SourceObject[];
   return { found, skipped: skipped.map(({ object }) => keyOf(object)) };
 }
 
-/** Of an object that is defined several times, Argo CD applies the last definition. */
+/** Of an object that is defined several times, Helm and Argo CD apply the last definition. */
 function withoutRepeated(sources: SourceObject[], { problems, warnings, ...options }: Run): SourceObject[] {
-  if (options.compatibility?.includes('ArgoCD') !== true) return sources;
-  const named = Map.groupBy(sources, ({ object }) => `${object.kind}/${object.metadata.name}`);
-  const alike = [...named.values()]
-    .filter((some) => some.length > 1)
-    .flat()
-    .filter(({ object }) => !isHook(object));
+  const isArgo = options.compatibility?.includes('ArgoCD') === true;
+  const named = Map.groupBy(
+    sources.filter(({ object, madeBy }) => madeBy === 'helm' || (isArgo && !isHook(object))),
+    ({ object }) => `${object.kind}/${object.metadata.name}`,
+  );
+  const alike = [...named.values()].filter((some) => some.length > 1).flat();
+  if (alike.length === 0) return sources;
   for (const source of alike) normalise(source, problems);
   placeInNamespaces(alike, { ...options, unknownKinds: 'keep' }, problems, warnings);
   problems.throwIfAny();
-  const last = new Map(alike.map((source) => [keyString(keyOf(source.object)), source]));
+  // Hooks of different phases may have the same name, and that of an ordinary object.
+  const idOf = ({ object }: SourceObject): string =>
+    `${chartPhasesOf(object)?.join() ?? ''} ${keyString(keyOf(object))}`;
+  const last = new Map(alike.map((source) => [idOf(source), source]));
   const dropped = new Set<SourceObject>();
   for (const source of alike) {
-    const key = keyOf(source.object);
-    const kept = last.get(keyString(key)) ?? source;
-    if (kept === source) continue;
-    warnings.push(
-      `${source.where}: ${describe(key)} is defined again at ${kept.where}, which counts: remove one of them`,
-    );
+    const { object, where, madeBy } = source;
+    const kept = last.get(idOf(source)) ?? source;
+    const isCopy = madeBy === 'helm' && sameJson(object, kept.object);
+    // Helm would run both, so that neither may be dropped.
+    if (kept === source || (!isCopy && isHook(object) && runsToEnd(keyOf(object)))) continue;
+    const advice = madeBy === 'helm' ? '' : ': remove one of them';
+    if (!isCopy)
+      warnings.push(
+        `${where}: ${describe(keyOf(object))} is defined again at ${kept.where}, which counts${advice}`,
+      );
     dropped.add(source);
   }
   return sources.filter((source) => !dropped.has(source));
@@ -177,7 +189,9 @@ function mutated(sources: SourceObject[], { mutations = [], ...run }: Run): Sour
   if (mutations.length === 0) return sources;
   // Unknown kinds are only rejected after the mutations, which may correct an apiVersion.
   prepare(sources, { ...run, unknownKinds: 'keep' });
-  return mutate(sources, mutations, run.problems, run.warnings, run.limits);
+  // A patch may replace or test a field that is null.
+  const written = sources.map((source) => ({ object: asWritten(source), where: source.where }));
+  return mutate(written, mutations, run.problems, run.warnings, run.limits).map(withCleanMetadata);
 }
 
 /**
@@ -214,7 +228,7 @@ function readObjects(texts: readonly TextFile[], isArgo: boolean, run: Run): Sou
       for (const { value } of documents) nameHook(value);
       if (occasion?.format !== undefined) for (const { value } of documents) passHookToItems(value);
       for (const source of toObjects(documents, path, limits, warnings))
-        sources.push({ ...source, madeBy, occasion });
+        sources.push(withCleanMetadata({ ...source, madeBy, occasion }));
     } catch (error) {
       problems.absorb(error);
     }

@@ -18,13 +18,9 @@ type Passed = NonNullable<ChartRender['passed']>;
 /** The phases whose hooks have succeeded for an input of the chart, with any mutations, and whose work nothing has undone. */
 export function passedFor(
   { chart, hookSync, rollout }: ReleaseStatus,
-  { input, renderRef }: Pick<ChartRender, 'input' | 'renderRef'>,
+  { input }: Pick<ChartRender, 'input'>,
 ): Passed {
-  const { renders = [] } = chart ?? {};
-  // Before format 4, the digest of an input included ignored files.
-  const known =
-    renders.find((render) => render.input === input) ??
-    renders.find((render, at) => at === 0 && render.format === undefined && render.renderRef === renderRef);
+  const known = chart?.renders.find((render) => render.input === input);
   const isRolledBack = rollout?.state === 'RolledBack' && rollout.renderRef === known?.renderRef;
   if (known === undefined || known.superseded === true || isRolledBack) return [];
   const latest = hookSync?.renderRef === known.renderRef ? hookSync.passed : undefined;
@@ -91,6 +87,26 @@ export function outputsToKeep({ chart }: ReleaseStatus): Set<string> {
   return new Set(chart?.renders.flatMap(({ output }) => output ?? []));
 }
 
+/** The latest render of an input. @param formerInputs its digests in earlier formats */
+export function knownRender(
+  { chart }: ReleaseStatus,
+  { input, formerInputs }: { input: string; formerInputs: readonly string[] },
+): ChartRender | undefined {
+  return chart?.renders.find(
+    (render) => [render.input, render.alias].includes(input) || formerInputs.includes(render.input),
+  );
+}
+
+/** An input keeps its occasion until another input has begun. Going back to it is then an upgrade. @param helm see nextOccasion */
+export function occasionOf(
+  status: ReleaseStatus,
+  known: ChartRender | undefined,
+  helm: Parameters<typeof nextOccasion>[1],
+): Occasion {
+  if (known === undefined || known.superseded === true) return nextOccasion(status, helm);
+  return lacksPostInstall(status, known) ? { ...known, hooks: 'UpgradeAndPostInstall' } : known;
+}
+
 /**
  * The occasion for a new input. A Release that was rendered without `status.chart` had revision 1 and all hooks, and keeps them until its
  * input changes.
@@ -113,7 +129,7 @@ export function nextOccasion(
     : { revision: helm.revision + 1, hooks: 'Upgrade', format: FORMAT };
 }
 
-const FORMAT = 4;
+const FORMAT = 5;
 
 /** Whether an upgrade was rendered while a hook after the install was running, which has failed since. */
 export function lacksPostInstall(

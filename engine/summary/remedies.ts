@@ -1,7 +1,7 @@
 import type { ReadyReason, RuleSetReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { HookStatus, JobRecord, Release } from '../../api/release.ts';
-import { hookKey } from '../hooks/chartHook.ts';
+import { hasFailedDeleteHook, hookKey } from '../hooks/chartHook.ts';
 import { failedJobOf } from './failedJob.ts';
 
 /** The Release that a remedy is for. */
@@ -203,10 +203,17 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'Roles, quotas, and objects outside of this namespace need more rights, such as `--grant cluster-admin`.',
     ...syncAgain(release, 'Convoy retries at the next change or interval. To retry now:'),
   ],
-  Deleting: () => [
-    'The Release is deleted automatically when the objects listed above are gone.',
-    'A finalizer is removed by the controller that owns it. Check that this controller is running.',
-  ],
+  Deleting: ({ name, namespace, hooks }) =>
+    hasFailedDeleteHook(hooks)
+      ? [
+          'A delete hook of the chart has failed. Fix the cause, and run it again:',
+          `kubectl convoy release sync ${name} -n ${namespace}`,
+          'To delete the Release without its delete hooks, set `spec.content.deleteHooks: false`.',
+        ]
+      : [
+          'The Release is deleted automatically when the objects listed above are gone.',
+          'A finalizer is removed by the controller that owns it. Check that this controller is running.',
+        ],
   SourceFailed: (release) =>
     release.lacksSourceRights === true
       ? [

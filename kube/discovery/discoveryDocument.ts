@@ -40,12 +40,24 @@ function readAggregatedVersion(group: string, served: Record<string, unknown>): 
   const resources = recordsIn(served, 'resources').map((resource) => ({
     group,
     version,
-    kind: isRecord(resource['responseKind']) ? textOf(resource['responseKind']['kind']) : '',
+    kind: responseKindOf(resource),
     plural: textOf(resource['resource']),
     namespaced: resource['scope'] === 'Namespaced',
     verbs: verbsOf(resource),
+    ...subresourcesOf(resource),
   }));
   return { version, resources: resources.filter(isUsable), stale: served['freshness'] === 'Stale' };
+}
+
+function responseKindOf({ responseKind }: Record<string, unknown>): string {
+  return isRecord(responseKind) ? textOf(responseKind['kind']) : '';
+}
+
+function subresourcesOf(resource: Record<string, unknown>): Pick<ApiResource, 'subresourceKinds'> {
+  const subresourceKinds = recordsIn(resource, 'subresources')
+    .map(responseKindOf)
+    .filter((kind) => kind !== '' && kind !== responseKindOf(resource));
+  return subresourceKinds.length === 0 ? {} : { subresourceKinds };
 }
 
 /** Parses an APIResourceList, which also contains subresources such as `pods/log`. */

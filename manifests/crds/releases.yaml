@@ -2565,6 +2565,11 @@ spec:
                             description: Digest of the files of the chart, the values, the release name and the namespace.
                             pattern: ^sha256:[0-9a-f]{64}$
                             maxLength: 71
+                          alias:
+                            type: string
+                            description: The digest that the input has today, if it was first rendered before format 5.
+                            pattern: ^sha256:[0-9a-f]{64}$
+                            maxLength: 71
                           revision:
                             type: integer
                             description: The `.Release.Revision` that its templates see.
@@ -2598,6 +2603,15 @@ spec:
                               description: A phase.
                             description: Phases whose hooks have succeeded; they do not run again for this input.
                             maxItems: 2
+                            x-kubernetes-list-type: atomic
+                          lookups:
+                            type: array
+                            items:
+                              type: string
+                              description: A kind, or * for any.
+                              maxLength: 63
+                            description: Kinds that the templates of a stored output may look up. An edit of such an object is shown to the chart before it is corrected.
+                            maxItems: 20
                             x-kubernetes-list-type: atomic
                           missingTypes:
                             type: array

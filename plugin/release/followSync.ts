@@ -35,10 +35,13 @@ export async function followSync(invocation: Invocation): Promise<number> {
     const follower = new SyncFollower(asked.request.id, asked.release);
     const since = io.now().getTime();
     let { release } = asked;
+    const isDeletion = release.metadata.deletionTimestamp !== undefined;
+    const ifGone: SyncState = isDeletion
+      ? { phase: 'done' }
+      : { phase: 'failed', why: 'the Release was deleted' };
     const look = (followed: Followed): SyncView => {
       const [found] = followed.releases();
-      const state: SyncState =
-        found === undefined ? { phase: 'failed', why: 'the Release was deleted' } : follower.see(found);
+      const state = found === undefined ? ifGone : follower.see(found);
       release = found ?? release;
       const request = { ...asked.request, id: follower.id };
       return { release, inventory: followed.inventoryOf(release), state, request, since };

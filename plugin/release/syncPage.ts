@@ -67,6 +67,7 @@ export function rolloutTold(release: Release): [string, string][] {
 
 /** A summary such as `35 objects in 3 waves, after 12s`. */
 export function doneText({ release, inventory, since }: SyncView, now: Date): string {
+  if (release.metadata.deletionTimestamp !== undefined) return 'the Release is deleted';
   const waves = wavesOf(release, inventory, now);
   const objects = waves.reduce((sum, wave) => sum + wave.objects, 0);
   const edits = (release.status?.allowedDrift ?? []).map(

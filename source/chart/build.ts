@@ -1,11 +1,13 @@
+import { apiVersionOf } from '../../api/object.ts';
+import { defined } from '../../engine/objects/value.ts';
 import type { ChartRender, Release } from '../../api/release.ts';
 import { type PackedRender, RenderUnreadable } from '../../api/storedRender.ts';
 import type { ChartOutput } from '../../engine/chart/chart.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
-import { lacksPostInstall, nextOccasion } from '../../engine/status/chartStatus.ts';
-import { answer, asIfOfHelm, type ChartCluster, MAX_ANSWERS, objectsOn } from './cluster.ts';
+import { knownRender, occasionOf } from '../../engine/status/chartStatus.ts';
+import { answer, asIfOfHelm, type ChartCluster, editedOn, MAX_ANSWERS, objectsOn } from './cluster.ts';
 import { helmRecordOf } from './helmRecords.ts';
 import type { ChartWork } from './files.ts';
 import type { ChartSteps, TemplateStep } from './steps.ts';
@@ -25,6 +27,8 @@ export interface ChartContext {
   blind?: Occasion;
   /** The same for any input, to get an error that quotes none of them. */
   isBlind?: boolean;
+  /** Keeps a stored output although an object that it looks up is edited. */
+  ignoresEdits?: boolean;
   /** Gets the outputs that helm would give again, and is asked before helm. */
   repeatable?: Map<string, ChartOutput> | undefined;
 }
@@ -56,49 +60,95 @@ export async function buildChart(
     : undefined;
   const hasCluster = cluster !== undefined;
   const identified = await steps.identify({ source, work, record, rerender, hasCluster });
-  const { input, formerInput, types, isSame, mayLookUp, missingTypes, decrypted, notes } = identified;
+  const { isSame, lookups, missingTypes, decrypted, notes } = identified;
   context.hide(decrypted);
-  const known = status.chart?.renders.find((render) => [input, formerInput].includes(render.input));
   const helm =
     record && isSame !== undefined ? { ...record, isSame: isSame && rerender === undefined } : undefined;
-  const recorded: Occasion | undefined =
-    known && lacksPostInstall(status, known) ? { ...known, hooks: 'UpgradeAndPostInstall' } : known;
-  const { revision, hooks, format } =
-    blind ?? (known?.superseded === true ? undefined : recorded) ?? nextOccasion(status, helm);
-  const render = { input, revision, ...(hooks && { hooks }), ...(format !== undefined && { format }) };
-  if (known?.output !== undefined && blind === undefined) {
-    const same = withOutput(render, known.output, known.missingTypes);
-    return { output: await stored(known.output, context), render: same, isStored: true, notes, missingTypes };
-  }
-  const apiVersions = [...work.input.apiVersions, ...types];
-  const hasOnlyServed = hasCluster && format !== undefined;
-  const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision, hasOnlyServed };
-  const repeatable = helm === undefined && blind === undefined ? context.repeatable : undefined;
-  const id = JSON.stringify([input, revision, cluster?.version, apiVersions, hasOnlyServed]);
-  const made =
-    repeatable?.get(id) ??
-    (await answered(release, { ...step, record: rerender === undefined ? helm : undefined }, context));
-  const { output, isRepeatable } = made;
-  if (isRepeatable) repeatable?.set(id, made);
+  const known = knownRender(status, identified);
+  const { revision, hooks, format } = blind ?? occasionOf(status, known, helm);
+  const { input = identified.input } = known ?? {};
+  const alias = input === identified.input ? undefined : identified.input;
+  const render = defined({ input, alias, revision, hooks, format });
+  const apiVersions = [...work.input.apiVersions, ...identified.types];
+  apiVersions.push(...subresourceTypes(cluster, format).filter((name) => !apiVersions.includes(name)));
+  const step = {
+    ...{ source, work: { ...work, input: { ...work.input, apiVersions } }, revision },
+    format: hasCluster ? format : undefined,
+    record: rerender === undefined ? helm : undefined,
+  };
+  const made = await (known?.output === undefined || blind !== undefined
+    ? firstOutput(release, step, { ...context, input, isShared: helm === undefined && blind === undefined })
+    : laterOutput(release, step, {
+        ...context,
+        digest: known.output,
+        isRevert: known.superseded === true,
+        lookups,
+      }));
+  const { output } = made;
+  const isStored = output.renderRef === known?.output;
+  const listed = (names: string[] = []): string[] | undefined => (names.length === 0 ? undefined : names);
+  const ofOutput = defined({
+    output: output.renderRef,
+    lookups: listed(lookups),
+    missingTypes: listed(isStored && known.superseded !== true ? known.missingTypes : missingTypes),
+  });
+  const offline =
+    lookups.length > 0 && !hasCluster ? ['the chart calls lookup, which finds nothing offline'] : [];
   return {
     output,
-    render: isRepeatable ? render : withOutput(render, output.renderRef, missingTypes),
-    isStored: false,
+    render: made.isRepeatable ? render : { ...render, ...ofOutput },
+    isStored,
     missingTypes,
-    notes: [
-      ...made.notes,
-      ...notes,
-      ...(mayLookUp && !hasCluster ? ['the chart calls lookup, which finds nothing offline'] : []),
-    ],
+    notes: [...made.notes, ...notes, ...offline],
   };
 }
 
-function withOutput(
-  render: BuiltChart['render'],
-  output: string,
-  missingTypes: string[] = [],
-): BuiltChart['render'] {
-  return { ...render, output, ...(missingTypes.length > 0 && { missingTypes }) };
+type Owner = Pick<Release, 'metadata'>;
+type Step = Omit<TemplateStep, 'answers' | 'secrets' | 'running'>;
+
+/** helm also lists the kinds of subresources, such as `apps/v1/Scale`. Inputs from before format 5 keep the list that they had. */
+function subresourceTypes(cluster: ChartCluster | undefined, format = 0): string[] {
+  const names = (format < 5 ? [] : (cluster?.served ?? [])).flatMap(
+    ({ group, version, subresourceKinds = [] }) =>
+      subresourceKinds.map((kind) => `${apiVersionOf(group, version)}/${kind}`),
+  );
+  return [...new Set(names)].sort();
+}
+
+/** The output of an input that has no stored one. @param isShared whether other renders of this process may use it */
+async function firstOutput(
+  release: Owner,
+  step: Step,
+  { input, isShared, ...context }: ChartContext & { input: string; isShared: boolean },
+): Promise<ChartOutput> {
+  const repeatable = isShared ? context.repeatable : undefined;
+  const id = JSON.stringify([
+    input,
+    step.revision,
+    context.cluster?.version,
+    step.work.input.apiVersions,
+    step.format,
+  ]);
+  const made = repeatable?.get(id) ?? (await answered(release, step, context));
+  if (made.isRepeatable) repeatable?.set(id, made);
+  return made;
+}
+
+/** The stored output, or a new one with its random values: for a revert, and if the chart keeps an edit of an object that it looks up. */
+async function laterOutput(
+  release: Owner,
+  step: Step,
+  {
+    digest,
+    isRevert,
+    lookups,
+    ...context
+  }: ChartContext & { digest: string; isRevert: boolean; lookups: string[] },
+): Promise<ChartOutput> {
+  const output = await stored(digest, context);
+  const mayBeEdited = lookups.length > 0 && context.cluster !== undefined && context.ignoresEdits !== true;
+  if (!isRevert && !mayBeEdited) return { output, isRepeatable: false, notes: [] };
+  return await answered(release, { ...step, earlier: { output, ...(!isRevert && { lookups }) } }, context);
 }
 
 async function stored(digest: string, { load, hide }: ChartContext): Promise<PackedRender> {
@@ -121,8 +171,8 @@ const MAX_MS = 120_000;
 
 /** Runs helm until it has no more questions. */
 async function answered(
-  release: Pick<Release, 'metadata'>,
-  step: Omit<TemplateStep, 'answers' | 'secrets' | 'running'>,
+  release: Owner,
+  step: Step,
   { steps, cluster, hide, blind, isBlind = blind !== undefined }: ChartContext,
 ): Promise<ChartOutput> {
   const answers = new Map<string, string>();
@@ -133,9 +183,13 @@ async function answered(
   for (let count = 0; ; count++) {
     const outcome = await steps.template({ ...step, answers: cluster && answers, secrets, running });
     if ('output' in outcome) return outcome;
-    if ('withRandomValues' in outcome) {
-      running =
-        cluster === undefined ? [] : await objectsOn(cluster, outcome.withRandomValues.slice(0, MAX_LOOKUPS));
+    if ('wanted' in outcome) {
+      const { wanted } = outcome;
+      if (cluster === undefined) running = [];
+      else
+        running = await (step.earlier === undefined
+          ? objectsOn(cluster, wanted.slice(0, MAX_LOOKUPS))
+          : editedOn(cluster, wanted));
       continue;
     }
     if (cluster === undefined || count >= MAX_LOOKUPS || performance.now() - startedMs > MAX_MS)

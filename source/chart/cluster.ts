@@ -14,13 +14,16 @@ import { MANAGED_BY_LABEL } from '../../api/annotations.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
 import { readAnnotations } from '../../engine/plan/annotations.ts';
 import { isKeptByHelm } from '../../engine/objects/helmAnnotations.ts';
+import { FIELD_MANAGER } from '../../api/group.ts';
+import { lastOtherManager } from '../../engine/drift/mark.ts';
+import { isForbidden } from '../../kube/transport/errors.ts';
 import { isDefinition } from '../../engine/objects/types.ts';
 
 /** The cluster that a chart is rendered for. */
 export interface ChartCluster {
   /** Such as `v1.37.2`; undefined if it is not known. */
   version: string | undefined;
-  served: readonly Pick<ApiResource, 'group' | 'version' | 'kind'>[];
+  served: readonly Pick<ApiResource, 'group' | 'version' | 'kind' | 'subresourceKinds'>[];
   /** With the identity that the Release acts as. */
   client: KubeClient;
   discovery: Discovery;
@@ -128,6 +131,22 @@ export async function objectsOn(cluster: ChartCluster, wanted: readonly Lookup[]
       return found === undefined ? [] : [found as KubeObject];
     } catch (error) {
       throw unreadable(error, `${kind} ${name}, whose random values the takeover keeps,`);
+    }
+  };
+  return (await pMap(wanted, find, { concurrency: 8 })).flat();
+}
+
+/** Those of the named objects that others have written to. What may not be read cannot be looked up either. @throws SourceError */
+export async function editedOn(cluster: ChartCluster, wanted: readonly Lookup[]): Promise<KubeObject[]> {
+  const find = async (lookup: Lookup): Promise<KubeObject[]> => {
+    try {
+      const live = (await read(cluster, lookup, (object) => object)) as KubeObject | undefined;
+      return live === undefined || lastOtherManager(live, FIELD_MANAGER) === ''
+        ? []
+        : [withoutManagedFields(live)];
+    } catch (error) {
+      if (isForbidden(error)) return [];
+      throw unreadable(error, `${lookup.kind} ${lookup.name}, which the chart may look up,`);
     }
   };
   return (await pMap(wanted, find, { concurrency: 8 })).flat();

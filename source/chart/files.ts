@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
-import { digestOf } from '../../api/digest.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import { partsOfFlag } from '../../engine/chart/assignments.ts';
 import { chartFolder, textOf } from '../../engine/chart/chart.ts';
@@ -61,6 +60,8 @@ export interface Chart {
   files: readonly SourceFile[];
   /** The same with those that `.helmignore` leaves out. */
   withIgnored: readonly SourceFile[];
+  /** Paths of the values files that were read from the same source. */
+  valuesPaths: readonly string[];
   input: ChartInput;
 }
 
@@ -121,6 +122,7 @@ export async function chartIn(
     folder,
     files,
     withIgnored,
+    valuesPaths: elsewhere === undefined ? read.map((file) => file.path) : [],
     input: { ...input, values: [...values, ...input.values], valueNames },
   };
 }
@@ -251,18 +253,5 @@ async function withSubcharts(files: readonly SourceFile[], folder: string): Prom
     deep.path,
     `more than ${MAX_DEPTH} archives of charts are in each other`,
     'unpack some of them',
-  );
-}
-
-/**
- * Identifies what a chart is rendered from. Statuses record it, so it must never change for the same input: that would replace the
- * random values of each Release.
- * @param rerender id of the last request to render again
- */
-export function inputDigest({ files, folder, input }: Chart, rerender: string | undefined): string {
-  const { releaseName, namespace, includeCRDs, values, assignments = [] } = input;
-  const parts = files.map(({ path, content }) => `${digestOf(content)} ${relativePath(folder, path)}`).sort();
-  return digestOf(
-    JSON.stringify([parts, values, releaseName, namespace, includeCRDs, rerender ?? '', ...assignments]),
   );
 }

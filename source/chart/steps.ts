@@ -2,18 +2,23 @@ import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
 import { valueAt } from '../../engine/objects/pointer.ts';
 import { textOf, type ChartOutput } from '../../engine/chart/chart.ts';
-import { packRender, type PackedRender } from '../../api/storedRender.ts';
+import { packRender, type PackedRender, unpackRender } from '../../api/storedRender.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type HelmRecord, isRecorded, readRecord, type Recorded } from '../../engine/chart/helmRecord.ts';
-import { Takeover } from '../../engine/chart/takeover.ts';
-import { type Lookup, mayLookUp, type Question } from '../../engine/chart/lookups.ts';
+import { RandomValues } from '../../engine/chart/randomValues.ts';
+import { takenOver } from '../../engine/chart/takeover.ts';
+import { mapTemplates, withSortedKeys } from '../../engine/chart/templates.ts';
+import { kindsLookedUp, type Lookup, type Question } from '../../engine/chart/lookups.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { valuesIn } from '../../engine/source/redaction.ts';
 import { type Decryption, withDecryption } from '../sops/decryption.ts';
-import { chartIn, inputDigest, type Chart, type ChartWork } from './files.ts';
+import { reverted, withEdits } from './again.ts';
+import { chartIn, type Chart, type ChartWork } from './files.ts';
+import { formerDigests, inputDigest } from './input.ts';
 import {
   type ChartState,
+  givenIn,
   isRepeatable,
   ownTypes,
   template,
@@ -42,13 +47,14 @@ export interface IdentifyStep extends Step {
 export interface Identified {
   /** See inputDigest. */
   input: string;
-  /** The same before format 4, when ignored files counted. */
-  formerInput: string;
+  /** The same in earlier formats. */
+  formerInputs: string[];
   /** Types that the chart itself adds to those of the cluster. */
   types: string[];
   /** Whether the Helm release has deployed the same chart and values; undefined if there is none for this namespace. */
   isSame: boolean | undefined;
-  mayLookUp: boolean;
+  /** See kindsLookedUp. */
+  lookups: string[];
   /** Types that its templates ask for, and that are not served. */
   missingTypes: string[];
   /** The values that were encrypted in its values files. */
@@ -60,11 +66,13 @@ export interface Identified {
 export interface TemplateStep extends Step, ChartState {
   /** Values of the Secrets among the answers. */
   secrets: readonly string[];
-  /** The objects that a takeover has asked for, as far as they exist. */
+  /** The stored output of the same input. With `lookups`, the step only renders if an object of these kinds is edited. */
+  earlier?: { output: PackedRender; lookups?: readonly string[] } | undefined;
+  /** The live objects that the step has asked for, as far as they exist. */
   running: readonly KubeObject[] | undefined;
 }
 
-export type Templated = { question: Question } | { withRandomValues: Lookup[] } | ChartOutput;
+export type Templated = { question: Question } | { wanted: Lookup[] } | ChartOutput;
 
 export interface ChartSteps {
   /** @throws RenderError, SourceError */
@@ -92,15 +100,13 @@ async function identify(
   const types = step.hasCluster ? await ownTypes(chart, signal) : [];
   const served = new Set([...chart.input.apiVersions, ...types]);
   const missingTypes = typesAskedFor(chart).filter((name) => !served.has(name));
-  const input = inputDigest(chart, step.rerender);
-  const isAll = chart.files.length === chart.withIgnored.length;
   return {
-    input,
-    formerInput: isAll ? input : inputDigest({ ...chart, files: chart.withIgnored }, step.rerender),
+    input: inputDigest(chart, step.rerender),
+    formerInputs: formerDigests(chart, step.rerender),
     types,
     missingTypes: missingTypes.slice(0, MAX_MISSING_TYPES),
     isSame: likeHelm(step, chart),
-    mayLookUp: mayLookUp(chart.files),
+    lookups: kindsLookedUp(chart.files, givenIn(chart.input)),
     decrypted: decryption.secrets,
     notes: withOwnSchemas(chart.files, chart.folder).notes,
   };
@@ -113,22 +119,45 @@ async function templated(
 ): Promise<Templated> {
   const own = await chartIn(step.source, step.work, decryption);
   const recorded = step.record && readRecord(step.record.data);
-  const chart = withVersionOf(recorded, own);
+  const versioned = withVersionOf(recorded, own);
+  const chart = { ...versioned, files: mapTemplates(versioned.files, own.folder, withSortedKeys) };
+  const secrets = [...step.secrets, ...decryption.secrets];
+  if (step.earlier !== undefined)
+    return await templatedAgain(chart, { ...step, secrets }, step.earlier, signal);
   const outcome = await template(chart, step, signal);
   if ('question' in outcome) return outcome;
   const isPlain = await isRepeatable(chart, step, { ...outcome, signal });
   const made = (texts: readonly TextFile[], notes: string[]): Templated =>
-    isPlain && texts === outcome.texts && chart === own
+    isPlain && texts === outcome.texts && versioned === own
       ? { output: packed(texts, []), isRepeatable: true, notes }
-      : { output: packed(texts, [...step.secrets, ...decryption.secrets]), isRepeatable: false, notes };
+      : { output: packed(texts, secrets), isRepeatable: false, notes };
   if (recorded === undefined) return made(outcome.texts, []);
   const again = isPlain ? outcome : await templateAgain(chart, step, signal);
   if ('question' in again) return again;
-  const takeover = new Takeover(outcome.texts, again.texts, chart.input.namespace);
-  const withRandomValues = takeover.withRandomValues();
-  if (step.running === undefined && withRandomValues.length > 0) return { withRandomValues };
-  const { texts, notes } = takeover.keep(recorded, step.running ?? [], likeHelm(step, chart) === true);
+  const random = new RandomValues(outcome.texts, again.texts, chart.input.namespace);
+  const wanted = random.holders();
+  if (step.running === undefined && wanted.length > 0) return { wanted };
+  const isSame = likeHelm(step, versioned) === true;
+  const { texts, notes } = takenOver(random, recorded, { running: step.running ?? [], isSame });
   return made(texts, notes);
+}
+
+async function templatedAgain(
+  chart: Chart,
+  step: TemplateStep,
+  { output, lookups }: NonNullable<TemplateStep['earlier']>,
+  signal: AbortSignal,
+): Promise<Templated> {
+  const { text, hidden } = await unpackRender(output);
+  const again = { chart, state: step, stored: JSON.parse(text) as TextFile[], signal };
+  const outcome = await (lookups === undefined ? reverted(again) : withEdits(again, lookups, step.running));
+  if (outcome === undefined) return { output, isRepeatable: false, notes: [] };
+  if (!('texts' in outcome)) return outcome;
+  return {
+    output: packed(outcome.texts, [...step.secrets, ...hidden]),
+    isRepeatable: false,
+    notes: outcome.notes,
+  };
 }
 
 /** Flux appends a digest to the version of a chart. Labels of pods have it, so without it the takeover would restart them. */

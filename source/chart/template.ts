@@ -8,13 +8,14 @@ import {
   withAnswers,
 } from '../../engine/chart/lookups.ts';
 import {
-  capabilityTemplates,
+  mapTemplates,
   mayBeRandom,
   partOfChart,
   revisionTemplate,
   withCallsPiped,
   withoutChance,
 } from '../../engine/chart/templates.ts';
+import { typeTemplatesOfFormat4, withServedTypes } from '../../engine/chart/capabilities.ts';
 import { parseParts } from '../../engine/yaml/yaml.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { type HelmOutcome, helmTemplate } from '../programs/helm.ts';
@@ -27,8 +28,8 @@ export interface ChartState {
   revision: number;
   /** Undefined without a cluster: then each `lookup` is empty. */
   answers: Answers | undefined;
-  /** Whether it sees only the types of the cluster. An input from before format 4 keeps its render, and so all of helm's. */
-  hasOnlyServed?: boolean;
+  /** The format in which its input was first rendered, whose `.Capabilities` it keeps. Without it, it sees all types that helm knows. */
+  format?: number | undefined;
 }
 
 /** Renders a chart, or returns the first `lookup` that has no answer yet. @throws RenderError */
@@ -79,11 +80,7 @@ export async function templateAgain(
   state: ChartState,
   signal: AbortSignal,
 ): ReturnType<typeof template> {
-  const files = chart.files.map((file) =>
-    partOfChart(file.path, chart.folder) === 'template'
-      ? { ...file, content: withCallsPiped(textOf(file), OTHER_RESULTS) }
-      : file,
-  );
+  const files = mapTemplates(chart.files, chart.folder, (text) => withCallsPiped(text, OTHER_RESULTS));
   const outcome = await run(withoutNotes({ ...chart, files }), state, signal);
   return 'texts' in outcome ? outcome : await template(chart, state, signal);
 }
@@ -141,7 +138,7 @@ function typesOf(spec: unknown): string[] {
 }
 
 /** The texts of all values that do not come with the chart. */
-function givenIn({ values, assignments = [] }: Chart['input']): string[] {
+export function givenIn({ values, assignments = [] }: Chart['input']): string[] {
   return [...values, ...assignments];
 }
 
@@ -150,21 +147,26 @@ function isCrd({ path }: SourceFile): boolean {
 }
 
 async function run(
-  { program, folder, files, input }: Chart,
-  { revision, answers, hasOnlyServed = false }: ChartState,
+  chart: Chart,
+  { revision, answers, format }: ChartState,
   signal: AbortSignal,
 ): Promise<HelmOutcome> {
+  const { program, folder, files, input } = chart;
+  const typed = withTypes(chart, format);
   const answered =
-    answers === undefined ? files : withAnswers(files, folder, { answers, values: givenIn(input) });
+    answers === undefined ? typed : withAnswers(typed, folder, { answers, values: givenIn(input) });
   const isUpgrade = revision > 1;
-  const asks =
-    hasOnlyServed && [...files.map(textOf), ...givenIn(input)].some((text) => text.includes('APIVersions'));
-  const all = [
-    ...answered,
-    ...(isUpgrade ? [revisionTemplate(files, folder, revision)] : []),
-    ...(asks ? capabilityTemplates(files, folder, input.apiVersions.length) : []),
-  ];
+  const all = [...answered, ...(isUpgrade ? [revisionTemplate(files, folder, revision)] : [])];
   return await helmTemplate(all, { program, path: folder, signal }, { ...input, isUpgrade });
+}
+
+function withTypes({ folder, files, input }: Chart, format: number | undefined): readonly SourceFile[] {
+  const [served, values] = [input.apiVersions.length, givenIn(input)];
+  if (format === undefined || ![...files.map(textOf), ...values].some((text) => text.includes('APIVersions')))
+    return files;
+  return format === 4
+    ? [...files, ...typeTemplatesOfFormat4(files, folder, served)]
+    : withServedTypes(files, folder, { served, values });
 }
 
 /** NOTES.txt may check the values. But it makes no objects, so the Release needs no right for what it looks up. */

@@ -1,5 +1,9 @@
 import { labelledOwner, ownerLabels } from '../../../api/ownership.ts';
-import { DryRunRefused } from '../../../apply/applyError.ts';
+import { GROUP } from '../../../api/group.ts';
+import { isBuiltInGroup } from '../../../engine/objects/builtIn.ts';
+import { isDenial } from '../../../engine/plan/denials.ts';
+import { ApiError, isInvalid, isTypedPatchError } from '../../../kube/transport/errors.ts';
+import { type ApplyError, DryRunRefused } from '../../../apply/applyError.ts';
 import { immutableFields } from '../../../kube/refusal.ts';
 import { dryRun } from '../../../apply/dryRun.ts';
 import { refuseOwned } from '../../../apply/ownership.ts';
@@ -56,8 +60,8 @@ export async function testRender(
 }
 
 /**
- * Like testRender, while the hooks of a chart are still to run. One may delete an object whose immutable fields change.
- * @returns false if only such fields are rejected
+ * Like testRender, while the hooks of a chart are still to run.
+ * @returns false if a hook may remove the cause of each rejection
  */
 export async function testBeforeHooks(
   run: ReleaseRun,
@@ -69,7 +73,7 @@ export async function testBeforeHooks(
     return true;
   } catch (error) {
     if (!(error instanceof DryRunRefused)) throw error;
-    if (error.errors.every(({ cause }) => immutableFields(cause).length > 0)) {
+    if (error.errors.every(mayYieldToHook)) {
       await testRender(run, current, { isForced: true, isSkipped: true });
       return false;
     }
@@ -78,6 +82,13 @@ export async function testBeforeHooks(
       error.message += `; if a hook of the chart makes room for this: kubectl convoy release sync ${name} -n ${namespace} --force`;
     throw error;
   }
+}
+
+/** A hook may delete an object whose immutable fields change, or update the CRD that rejects a custom resource. */
+function mayYieldToHook({ key, cause }: ApplyError): boolean {
+  if (immutableFields(cause).length > 0) return true;
+  if (isBuiltInGroup(key.group) || key.group === GROUP || !(cause instanceof ApiError)) return false;
+  return !isDenial(cause.serverMessage) && (isTypedPatchError(cause) || isInvalid(cause));
 }
 
 /** Objects that may exist, and that this Release has not applied as far as its inventory knows. */

@@ -31,6 +31,10 @@ export async function chartContextOf(
   return {
     cluster: contentTypeOf(spec) === 'helm' ? await clusterOf(run, maxAgeMs) : undefined,
     rerender: request?.rerender === true ? request.id : status.chart?.rerender,
+    // A new render would be tried again, although its input has failed.
+    ignoresEdits:
+      request === undefined &&
+      (status.rollout?.state === 'RolledBack' || status.attempt?.kind === 'Rollback'),
     hide: (values) => redaction.hide(values),
     repeatable: services.command?.known.charts,
     load: (digest) =>

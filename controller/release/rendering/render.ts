@@ -10,7 +10,7 @@ import { renderHookProblems } from '../../../engine/hooks/problems.ts';
 import { orderProblems, recordProblem } from '../../../engine/plan/order.ts';
 import { isRelease } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan, type Plan, planOf } from '../../../engine/plan/plan.ts';
-import { planFor } from '../../../engine/plan/chartPlan.ts';
+import { planFor, withEditedSecrets } from '../../../engine/plan/chartPlan.ts';
 import type { ReleaseRender } from '../../../engine/render/releaseRender.ts';
 import { notHeld, rendersToKeep, resolvePin, withoutObjects } from '../../../engine/rollout/renders.ts';
 import type { WholeSource } from '../../../source/pipeline/fetch.ts';
@@ -22,6 +22,7 @@ import { report } from '../../run/report.ts';
 import type { ReleaseRun, CurrentRender } from '../../run/run.ts';
 import { InventoryStore } from '../../store/inventory.ts';
 import { chartContextOf, currentChart, keepOutput } from './chart.ts';
+import { editsOf } from './edits.ts';
 import { sourceInputs } from '../../../engine/waves/inputs.ts';
 import { isWhollyApplied } from './listing.ts';
 
@@ -55,6 +56,10 @@ export async function renderSource(
     values,
     chart,
     keep: isKept ? keepOutput.bind(undefined, run) : () => Promise.resolve(),
+    edits:
+      chart.ignoresEdits === true
+        ? undefined
+        : (cached: PreparedRender) => editsOf(run, cached, request !== undefined),
   };
   try {
     const rendered = await services.renderer.render(services.target, release, input, signal);
@@ -110,7 +115,7 @@ export async function loadEarlier(
   { renderRef, revision }: RenderId,
 ): Promise<CurrentRender> {
   const rendered = await services.renders.load(services.target, release, renderRef);
-  const whole = planRender(rendered, release);
+  const whole = withEditedSecrets(planRender(rendered, release), release);
   const gone = objectsOfPlan(whole).filter(({ key }) => inventory.get(key)?.handedOver === true);
   // They may have gone to a Release that a later render has added or changed.
   const isWhole =

@@ -18,7 +18,7 @@ const cluster = useAuditedCluster();
 const convoy = useConvoy(cluster);
 
 // The tests of a format continue each other, as the days after an upgrade do.
-describe.each<Format>(sized({ short: [3], long: [1, 2] }))('After an upgrade from format %i', (format) => {
+describe.each<Format>(sized({ short: [4], long: [1, 2, 3] }))('After an upgrade from format %i', (format) => {
   const namespace = namespaceOf(format);
   const releases = new Releases(cluster, () => namespace);
   const stored = recordedLines(format, 'objects.jsonl').map((line) => JSON.parse(line) as Stored);
@@ -133,6 +133,25 @@ describe.each<Format>(sized({ short: [3], long: [1, 2] }))('After an upgrade fro
     });
   }
 
+  if (format >= 4)
+    test('a chart keeps its random values after a comment in its values, and takes a rotated password', async () => {
+      const secret = async () => (await releases.find('secrets/stored'))?.['data'] as object;
+      const [first, { jobs }, { status: old }] = [
+        await secret(),
+        await workloads(),
+        await releases.get('stored'),
+      ];
+      await releases.patchConfigMap('source-values', { data: { 'values.yaml': 'a: 1\nb: 2\n' } });
+      const data = { password: btoa('rotated') };
+      await cluster.api.must('PATCH', `/api/v1/namespaces/${namespace}/secrets/stored`, { data });
+      await releases.until(
+        ({ status }) => status?.lastSuccessful?.renderRef !== old?.lastSuccessful?.renderRef,
+        'stored',
+      );
+      await releases.sync('again', 'stored');
+      expect([await secret(), (await workloads()).jobs]).toEqual([{ ...first, ...data }, jobs]);
+    });
+
   test('a sync that waited at a gate continues without another request', async () => {
     const healed = { metadata: { annotations: { 'convoy.kumodo.io/test-fail': null } } };
     const pods = `/api/v1/namespaces/${namespace}/pods`;
@@ -169,7 +188,7 @@ describe.each<Format>(sized({ short: [3], long: [1, 2] }))('After an upgrade fro
   test('a deletion removes the objects, the inventories and the stored renders', async () => {
     await cluster.kubectl(
       'delete',
-      'fleets,releases,clusters.core.convoy.kumodo.io',
+      'releasesets,fleets,releases,clusters.core.convoy.kumodo.io',
       '--all',
       '-n',
       namespace,
@@ -186,7 +205,7 @@ describe.each<Format>(sized({ short: [3], long: [1, 2] }))('After an upgrade fro
       left
         .trim()
         .split('\n')
-        .filter((name) => name !== 'configmap/source'),
+        .filter((name) => !name.startsWith('configmap/source')),
     ).toEqual(['configmap/kube-root-ca.crt']);
   });
 });

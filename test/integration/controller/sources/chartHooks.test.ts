@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import type { Release, ReleaseSpec } from '../../../../api/release.ts';
 import { createChart, hookJob, hookObject, ROUND, setRound } from '../../../sources/chart.ts';
 import { readyMessage } from '../../../support/releases.ts';
+import { ANY_SCHEMA, crdOf } from '../../../support/crd.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
 
 const releases = useReleases();
@@ -109,7 +112,14 @@ test('Delete hooks run around the deletion, and the advice for one that fails wo
     const [, command = ''] = new RegExp(`${advice}: kubectl (.*)`).exec(message) ?? [];
     return releases.cluster.kubectl(...command.replaceAll("'", '').split(' '));
   };
-  await follow('to run it again');
+  const again = ['release', 'sync', 'app', '-n', releases.namespace];
+  expect(message).toContain(`to run it again: kubectl convoy ${again.join(' ')}`);
+  for (let round = 0; round < 2; round++)
+    expect(await useConvoy(releases.cluster)([...again, '--wait'])).toMatchObject({
+      code: 1,
+      stdout: expect.not.stringContaining('already requested') as string,
+      stderr: expect.stringContaining('backup failed') as string,
+    });
   await releases.until((release) => failed(release) && release.status?.hooks?.[0]?.uid !== first);
   expect(await releases.dataOf('web')).toEqual({ round: '1' });
   await follow('to go on without delete hooks');
@@ -132,4 +142,18 @@ test.each([
   await kubectl('delete', 'release', 'app', `--cascade=${cascade}`);
   const exists = async (name: string) => (await releases.find(`configmaps/${name}`)) !== undefined;
   expect([await exists('before'), await exists('after'), await exists('web')]).toEqual([runs, runs, !runs]);
+});
+
+test('An instance that is a hook of the chart goes with the CRD of the chart', LONG_ONLY, async () => {
+  const group = `${releases.namespace}.example`;
+  const crd = crdOf({ group, kind: 'Thing', schema: ANY_SCHEMA });
+  await create([
+    `${JSON.stringify(crd)}\n`,
+    hookObject('Thing', 'first', 'post-install').replace('v1', `${group}/v1`),
+  ]);
+  await releases.ready('Applied');
+  await releases.deleteAndWait();
+  expect(
+    await releases.findAt(`/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.${group}`),
+  ).toBeUndefined();
 });

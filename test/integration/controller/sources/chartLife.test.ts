@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Release, ReleaseSpec } from '../../../../api/release.ts';
 import { CHART, createChart, hookJob, ROUND, setRound } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
+import { crdOf } from '../../../support/crd.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { useReleases } from '../fixture.ts';
@@ -138,6 +139,58 @@ test('The next version waits for a running migration, and the advice to stop it 
   );
   await releases.ready('Applied');
   expect(await releases.dataOf('web')).toEqual({ round: '3' });
+});
+
+test.each([
+  ['a new field', '{}'],
+  ['a new choice', '{"color": {"type": "string", "enum": ["blue"]}}'],
+])('A hook may update the CRD of an instance with %s', LONG_ONLY, async (_, fields) => {
+  const { api } = releases.cluster;
+  const group = `${releases.namespace}.example`;
+  const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+  const crd = (properties: unknown) =>
+    crdOf({
+      group,
+      kind: 'Thing',
+      schema: { type: 'object', properties: { spec: { type: 'object', properties } } },
+    });
+  await api.must('POST', crds, crd({ size: { type: 'integer' }, ...(JSON.parse(fields) as object) }));
+  onTestFinished(() => api.must('DELETE', `${crds}/things.${group}`).then(() => undefined));
+  const spec = '{size: 1, {{ if .Release.IsUpgrade }}color: red{{ end }} }';
+  await create([
+    `apiVersion: ${group}/v1\nkind: Thing\nmetadata: {name: a}\nspec: ${spec}\n`,
+    slowJob('crds', 'pre-upgrade'),
+  ]);
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  await releases.ready('WaitingForHook');
+  await api.must(
+    'PATCH',
+    `${crds}/things.${group}`,
+    crd({ size: { type: 'integer' }, color: { type: 'string' } }),
+  );
+  await releases.healPod();
+  await releases.ready('Applied');
+  expect((await releases.find('things/a', `/apis/${group}/v1`))?.['spec']).toEqual({ size: 1, color: 'red' });
+});
+
+test('A parent can remove the last value of a Release, at any depth', async () => {
+  const child = (values: object) =>
+    JSON.stringify({
+      ...{ apiVersion: 'core.convoy.kumodo.io/v1alpha1', kind: 'Release', metadata: { name: 'child' } },
+      spec: {
+        suspend: true,
+        source: { configMap: { name: 'source' } },
+        content: { type: 'helm', helm: { values } },
+      },
+    });
+  await releases.create({ source: { inline: child({ a: { b: 1 } }) } });
+  await releases.ready('Applied');
+  for (const values of [{ a: {} }, { a: null }, {}]) {
+    await releases.inline(child(values));
+    await releases.ready('Applied');
+    expect((await releases.get('child')).spec.content?.helm?.values).toEqual(values);
+  }
 });
 
 test('A hook may delete an object whose immutable field changes', LONG_ONLY, async () => {

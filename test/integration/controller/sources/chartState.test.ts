@@ -107,6 +107,34 @@ test(
   },
 );
 
+test('A rotated password stays through a restart and a pin, and the chart gives it to its other objects', async () => {
+  await create(DATABASE.replace('token:', 'copy: {{ $password }}, token:'));
+  const first = await applied();
+  const rotate = async (text: string) => {
+    const path = `/api/v1/namespaces/${releases.namespace}/secrets/db`;
+    await releases.cluster.api.must('PATCH', path, { stringData: { password: text } });
+    return btoa(text);
+  };
+  const spreads = (password: string) => expect.poll(applied).toEqual({ ...first, password, copy: password });
+  await spreads(await rotate('the-second'));
+
+  await releases.controller.stop();
+  const third = await rotate('the-third');
+  await releases.startController();
+  await spreads(third);
+
+  await releases.patch({ spec: { pin: { history: 1 } } });
+  await releases.ready('Pinned');
+  expect((await releases.find('secrets/db'))?.['data']).toEqual({ password: third });
+  const fourth = await rotate('the-fourth');
+  await releases.requestSyncAndWait('pinned');
+  await releases.patch({ spec: { pin: null } });
+  await spreads(fourth);
+
+  await releases.cluster.kubectl('delete', 'secret/db', '-n', releases.namespace, '--wait=false');
+  await spreads(fourth);
+});
+
 test('A chart that leaves out objects of other Helm releases keeps its own', async () => {
   const owner = 'dig "metadata" "annotations" "meta.helm.sh/release-name" ""';
   const old = '{{ $old := lookup "v1" "ConfigMap" .Release.Namespace "web" }}';

@@ -60,3 +60,21 @@ test('A CRD that gains a choice keeps those that its objects may have', () => {
   const decision = decideDefinition(withChoices(['x', 'new']), withChoices(['old', 'x']), sharing);
   expect('apply' in decision && fieldsOf(decision.apply)).toEqual(fieldsOf(withChoices(['x', 'new', 'old'])));
 });
+
+test.each([
+  ['its own', OWN, false, true],
+  ['that of its Helm release', by('helm', { 'meta.helm.sh/release-name': 'own' }), false, true],
+  ['its own, to which another Release has added', OWN, true, false],
+  ['that of another Release', { labels: labelsOf('other') }, false, false],
+  ['that of an operator', by('operator'), false, false],
+])('A templated CRD that drops a required field is %s', (_, metadata, wasApplied, isUpdated) => {
+  const live = crd('ab', metadata);
+  Object.assign(live.spec.versions[0]?.schema.openAPIV3Schema ?? {}, { required: ['b'] });
+  const decision = decideDefinition(crd('a', OWN), live, {
+    isGoingBack: false,
+    wasApplied,
+    helmRelease: 'own',
+    takesAny: true,
+  });
+  expect('apply' in decision && decision.apply['spec']).toEqual(isUpdated && crd('ab', OWN).spec);
+});

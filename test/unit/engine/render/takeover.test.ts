@@ -4,7 +4,8 @@ import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../../api/object.ts';
 import { withAssignments } from '../../../../engine/chart/assignments.ts';
 import type { Recorded } from '../../../../engine/chart/helmRecord.ts';
-import { Takeover } from '../../../../engine/chart/takeover.ts';
+import { RandomValues } from '../../../../engine/chart/randomValues.ts';
+import { takenOver } from '../../../../engine/chart/takeover.ts';
 import { SEED } from '../../../support/size.ts';
 
 const secret = (value: string, name = 'db') => ({
@@ -27,11 +28,10 @@ function takeOver(
     { path: 'a.yaml', text: textOf(chart(random)) },
   ]);
   const recorded = { manifest: textOf(ofHelm) } as Recorded;
-  const { texts, notes } = new Takeover(first, second, 'apps').keep(
-    recorded,
-    running as KubeObject[],
+  const { texts, notes } = takenOver(new RandomValues(first, second, 'apps'), recorded, {
+    running: running as KubeObject[],
     isSame,
-  );
+  });
   const objects = parseAllDocuments(texts[0]?.text ?? '').map((one) => one.toJS() as object);
   return { objects, notes };
 }

@@ -27,5 +27,5 @@ test.each([
   ['a takeover of the same chart', {}, { revision: 5, isSame: true }, 5, 'None'],
   ['a takeover with other values', {}, { revision: 5, isSame: false }, 6, 'Upgrade'],
 ])('The revision and the hooks of %s', (_, given, helm, revision, hooks) => {
-  expect(nextOccasion(given, helm)).toEqual({ revision, hooks, format: hooks && 4 });
+  expect(nextOccasion(given, helm)).toEqual({ revision, hooks, format: hooks && 5 });
 });

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { passedFor } from '../../../../engine/status/chartStatus.ts';
 import { buildChart } from '../../../../source/chart/build.ts';
-import { inputDigest } from '../../../../source/chart/files.ts';
+import { formerDigests } from '../../../../source/chart/input.ts';
 import { chartSteps } from '../../../../source/chart/steps.ts';
 import { ensurePrograms } from '../../../../tools/programs/go.ts';
 
@@ -20,7 +20,10 @@ test('An input that was recorded with its ignored files is no upgrade, and its h
     ...{ releaseName: 'shop', namespace: 'apps', values: [], valueNames: [], includeCRDs: true },
     ...{ kubeVersion: undefined, apiVersions: [] },
   };
-  const former = inputDigest({ program, folder: '.', files, withIgnored: files, input }, undefined);
+  const [former = ''] = formerDigests(
+    { valuesPaths: [], program, folder: '.', files, withIgnored: files, input },
+    undefined,
+  );
   const recorded = { input: former, revision: 3, hooks: 'Upgrade' as const, renderRef: 'ref' };
   const status = {
     chart: { revision: 3, renders: [{ ...recorded, passed: ['preSync' as const] }] },
@@ -36,9 +39,10 @@ test('An input that was recorded with its ignored files is no upgrade, and its h
     },
   );
   expect(render).toMatchObject({
-    input: expect.not.stringContaining(former) as string,
+    input: former,
+    alias: expect.not.stringContaining(former) as string,
     revision: 3,
     hooks: 'Upgrade',
   });
-  expect(passedFor(status, { ...render, renderRef: 'ref' })).toEqual(['preSync']);
+  expect(passedFor(status, render)).toEqual(['preSync']);
 });

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { answerOf } from '../../../../engine/chart/lookups.ts';
-import { chartIn, inputDigest } from '../../../../source/chart/files.ts';
+import { chartIn } from '../../../../source/chart/files.ts';
+import { formerDigests, inputDigest } from '../../../../source/chart/input.ts';
 import { isRepeatable, ownTypes, template } from '../../../../source/chart/template.ts';
 import type { ChartInput } from '../../../../source/programs/helm.ts';
 import { filesOf } from '../../../../source/read/unpack.ts';
@@ -109,6 +110,10 @@ test.each([
   ['{{ .Release.Name }}', true],
   ['{{ default (randAlphaNum 9) "given" }}', true],
   ['x{{ if false }}{{ now }}{{ lookup "v1" "A" "" "" }}{{ end }}', true],
+  ['{{ values (dict "a" 1 "b" 2) | sortAlpha }}', true],
+  ['{{ len (dict "values" .Values) }}', true],
+  ['{{ values (dict "a" 1 "b" 2) }}', false],
+  ['{{ tpl "{{ .Release | keys }}" . }}', false],
   ['{{ randAlphaNum 12 }}', false],
   ['{{ now | date "2006" }}', false],
   ['{{ tpl "{{ randInt 0 1 }}" . }}', false],
@@ -166,7 +171,10 @@ test('Values files of the source are weaker than other values, and must be in it
 test('The digest of an input stays what statuses have recorded, and ignores the cluster', async () => {
   const digest = async (input: Partial<ChartInput>) =>
     inputDigest(await chartOf(only('b'), input), undefined);
-  expect(await digest({})).toBe('sha256:9758706c27dbe5de0393a3f1055ed3782a08385d09905f823c6f41829e222e38');
+  expect(formerDigests(await chartOf(only('b')), undefined)).toEqual([
+    'sha256:9758706c27dbe5de0393a3f1055ed3782a08385d09905f823c6f41829e222e38',
+  ]);
+  expect(await digest({})).toBe('sha256:03bcda40c372ef21b99ffe0130f99df2c1859b622acbade97e2c7df464443e08');
   expect(await digest({ kubeVersion: 'v1.30.0', apiVersions: ['a/v1'] })).toBe(await digest({}));
   for (const other of [
     { values: ['a: b'] },
@@ -280,26 +288,96 @@ test.each([
 );
 
 test.each([
-  [true, 'false true'],
-  [false, 'true true'],
-])(
-  'With only the served types (%s), a chart and its dependency see a removed and a served one: %s',
-  async (hasOnlyServed, seen) => {
-    const asks =
-      'seen: {{ .Capabilities.APIVersions.Has "policy/v1beta1" }} {{ has "policy/v1" .Capabilities.APIVersions }} {{ .Capabilities.KubeVersion.Minor }}';
-    const chart = await chartOf(
-      {
-        'Chart.yaml':
-          'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: db, version: 1.0.0, alias: one}, {name: db, version: 1.0.0, alias: two}]',
-        'templates/a.yaml': asks,
-        'charts/db/Chart.yaml': 'apiVersion: v2\nname: db\nversion: 1.0.0',
-        'charts/db/templates/deep/a.yaml': asks,
-      },
-      { apiVersions: ['v1', 'policy/v1'], kubeVersion: 'v1.33.0' },
-    );
-    const outcome = await template(chart, { revision: 2, answers: new Map(), hasOnlyServed }, signal);
-    expect(JSON.stringify(outcome).match(/seen: [\w ]+/g)).toEqual(
-      Array.from({ length: 3 }, () => `seen: ${seen} 33`),
-    );
-  },
-);
+  [5, 'false true'],
+  [4, 'false true'],
+  [undefined, 'true true'],
+])('In format %s, a chart and its dependency see a removed and a served type: %s', async (format, seen) => {
+  const asks =
+    'seen: {{ .Capabilities.APIVersions.Has "policy/v1beta1" }} {{ has "policy/v1" .Capabilities.APIVersions }} {{ .Capabilities.KubeVersion.Minor }}';
+  const chart = await chartOf(
+    {
+      'Chart.yaml':
+        'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: db, version: 1.0.0, alias: one}, {name: db, version: 1.0.0, alias: two}]',
+      'templates/a.yaml': asks,
+      'charts/db/Chart.yaml': 'apiVersion: v2\nname: db\nversion: 1.0.0',
+      'charts/db/templates/deep/a.yaml': asks,
+    },
+    { apiVersions: ['v1', 'policy/v1'], kubeVersion: 'v1.33.0' },
+  );
+  const outcome = await template(chart, { revision: 2, answers: new Map(), format }, signal);
+  expect(JSON.stringify(outcome).match(/seen: [\w ]+/g)).toEqual(
+    Array.from({ length: 3 }, () => `seen: ${seen} 33`),
+  );
+});
+
+const REMOVED = '{{ .Capabilities.APIVersions.Has "policy/v1beta1" }}';
+
+test.each([
+  ['{{ .Capabilities.KubeVersion }} {{ .Capabilities.KubeVersion.GitVersion }}', 'v1.33.0 v1.33.0'],
+  ['{{ kindOf .Capabilities }} {{ keys (toJson .Capabilities.KubeVersion | fromJson) | len }}', 'ptr 3'],
+  ['{{ ((.Capabilities).APIVersions).Has "policy/v1beta1" }}', 'false'],
+  ['{{ "policy/v1" | $.Capabilities.APIVersions.Has }}', 'true'],
+  ['{{ with .Capabilities }}{{ len .APIVersions }}{{ end }}', '2'],
+  [
+    '{{ $c := (deepCopy .).Capabilities }}{{ range $i, $v := $c.APIVersions }}{{ $i }}{{ $v }}{{ end }}',
+    '0v11policy/v1',
+  ],
+  ['x{{ .Values.own.APIVersions }}{{ .Values.APIVersions }}', 'x[a b c]'],
+  ['{{ tpl .Values.asks . }}', 'false 2 2'],
+  ['{{ tpl (.Files.Get "f") . }}', 'false'],
+  [`{{ tpl \`${REMOVED}\` . }}`, 'false'],
+  ['x{{ .Files.Get "f" }}', `x${REMOVED}`],
+])('As in helm install, %s gives %s', async (text, expected) => {
+  const asks = `${REMOVED} {{len (.Capabilities).APIVersions}} {{ max (len $.Capabilities.APIVersions) (len .Capabilities.APIVersions) }}`;
+  const values = [
+    JSON.stringify({ own: { APIVersions: ['a', 'b', 'c'] }, ...(text.includes('asks') && { asks }) }),
+  ];
+  const files = {
+    ...only(text),
+    'templates/b.yaml': `b: ${REMOVED}`,
+    ...(text.includes('Files') && { f: REMOVED }),
+  };
+  const chart = await chartOf(files, { values, apiVersions: ['v1', 'policy/v1'], kubeVersion: 'v1.33.0' });
+  const outcome = await template(chart, { revision: 1, answers: new Map(), format: 5 }, signal);
+  expect('texts' in outcome && outcome.texts[0]?.text).toContain(`a: ${expected}\n`);
+});
+
+type Written = Partial<ChartInput> & { defaults?: string; prod?: string };
+
+test.each<[string, boolean, Written, Written]>([
+  ['a comment and the order', true, { values: ['a: 1\nb: x'] }, { values: ['# why\r\nb: "x"\r\na: 1\r\n'] }],
+  ['a byte order mark', true, { values: ['a: 1'] }, { values: ['\uFEFFa: 1'] }],
+  [
+    'a move to another file',
+    true,
+    { values: ['a: {b: 1, c: 2}'] },
+    { values: ['a: {b: 1}', '', 'a: {c: 2}'] },
+  ],
+  ['a value that is overridden', true, { values: ['a: 1', 'a: 3'] }, { values: ['a: 2', 'a: 3'] }],
+  ['an empty map', true, {}, { values: ['{}'] }],
+  ['a comment in the defaults', true, { defaults: 'a: 1' }, { defaults: 'a: 1 # why' }],
+  ['a comment in a values file of the chart', true, { prod: 'a: 1' }, { prod: 'a: 1 # why' }],
+  [
+    'the order of --set',
+    true,
+    { assignments: ['--set=a=1,b=x'] },
+    { assignments: ['--set=b=x', '--set=a=1'] },
+  ],
+  ['a move of a text to --set', true, { values: ['a: x'] }, { assignments: ['--set=a=x'] }],
+  ['a move of a number to --set', false, { values: ['a: 10000000'] }, { assignments: ['--set=a=10000000'] }],
+  ['a null', false, {}, { values: ['a: null'] }],
+  ['quotes around a word of YAML 1.1', false, { values: ['a: yes'] }, { values: ['a: "yes"'] }],
+  ['the order of a list', false, { values: ['a: [1, 2]'] }, { values: ['a: [2, 1]'] }],
+  ['a default', false, { defaults: 'a: 1' }, { defaults: 'a: 2' }],
+  ['a value in a file of the chart', false, { prod: 'a: 1' }, { prod: 'a: 2' }],
+  ['a text in place of values', false, {}, { values: ['oops'] }],
+  ['invalid YAML', false, {}, { values: ['a: ['] }],
+])('After %s, whether the input is the same is %s', async (_, isSame, ...both) => {
+  const digests = both.map(async ({ defaults = '', prod = '', ...input }) =>
+    inputDigest(
+      await chartOf({ 'values.yaml': defaults, 'prod.yaml': prod }, input, [{ path: 'prod.yaml' }]),
+      undefined,
+    ),
+  );
+  expect(new Set(await Promise.all(digests)).size === 1).toBe(isSame);
+});

@@ -1,0 +1,120 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { KubeObject } from '../../../../api/object.ts';
+import { unpackRender } from '../../../../api/storedRender.ts';
+import { answerOf } from '../../../../engine/chart/lookups.ts';
+import { objectsIn, readable } from '../../../../engine/chart/output.ts';
+import type { TextFile } from '../../../../engine/source/files.ts';
+import { chartSteps, type TemplateStep } from '../../../../source/chart/steps.ts';
+import { ensurePrograms } from '../../../../tools/programs/go.ts';
+
+const program = join(await ensurePrograms('render', (line) => console.log(line)), 'helm');
+const steps = chartSteps(new AbortController().signal);
+
+/** Renders one template. @param live the values of the Secret `db` on the cluster */
+async function render(template: string, live?: Record<string, string>, more: Partial<TemplateStep> = {}) {
+  const files = [
+    { path: 'Chart.yaml', content: 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' },
+    { path: 'templates/a.yaml', content: template },
+  ];
+  const input = {
+    ...{ releaseName: 'shop', namespace: 'apps', values: [], valueNames: [], includeCRDs: true },
+    ...{ kubeVersion: undefined, apiVersions: [] },
+  };
+  const data = Object.fromEntries(Object.entries(live ?? {}).map(([key, text]) => [key, btoa(text)]));
+  const running: KubeObject[] = live
+    ? [{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'db' }, data }]
+    : [];
+  const answers = new Map<string, string>();
+  const step = { source: { files, archives: [] }, work: { program, path: '.', valuesFiles: [], input } };
+  for (;;) {
+    const made = await steps.template({
+      ...step,
+      revision: 1,
+      record: undefined,
+      secrets: [],
+      answers,
+      running,
+      ...more,
+    });
+    if ('question' in made) answers.set(made.question.key, answerOf(running[0] ?? {}));
+    if (!('output' in made)) continue;
+    const objects = objectsIn(JSON.parse((await unpackRender(made.output)).text) as TextFile[]).map(readable);
+    const values = Object.assign({}, ...objects.map((object) => object['data'])) as Record<string, string>;
+    return { ...made, values, names: objects.map(({ metadata }) => metadata.name).sort() };
+  }
+}
+
+const secret = (name: string, fields: string) =>
+  `\n---\napiVersion: v1\nkind: Secret\nmetadata: {name: "${name}"}\nstringData: { ${fields} }\n`;
+const OLD = '(lookup "v1" "Secret" "apps" "db")';
+const KEEPS = `{{ $p := dig "data" "p" (randAlpha 12 | b64enc) ${OLD} | b64dec }}${secret('db', 'p: {{ $p }}, user: app')}`;
+
+async function afterEdit(template: string, edit: Record<string, string> = { p: 'rotated' }) {
+  const first = await render(template);
+  const earlier = { output: first.output, lookups: ['Secret'] };
+  return { first, second: await render(template, { ...first.values, ...edit }, { earlier }) };
+}
+
+test.each([
+  ['by a lookup', KEEPS],
+  [
+    'by a lookup in upgrades only',
+    secret(
+      'db',
+      `p: {{ if .Release.IsInstall }}{{ randAlpha 12 }}{{ else }}{{ ${OLD}.data.p | b64dec }}{{ end }}`,
+    ),
+  ],
+  ['by leaving its Secret out', `{{ if not ${OLD} }}${secret('db', 'p: {{ randAlpha 12 }}')}{{ end }}`],
+])('If a chart keeps a password %s, an edit of it stays, and nothing else changes', async (_, template) => {
+  const others =
+    'token: {{ randAscii 24 | quote }}, key: {{ randBytes 32 }}, at: {{ now | quote }}, first: "{{ .Release.IsInstall }}"';
+  const { first, second } = await afterEdit(template + secret('x-{{ randAlpha 8 | lower }}', others));
+  expect(second.values).toEqual({ ...first.values, p: 'rotated' });
+  expect(second.names).toEqual(first.names);
+});
+
+test.each([
+  ['a fixed value', KEEPS, { user: 'root' }],
+  [
+    'a random value that an upgrade replaces',
+    KEEPS.replace('app }', '{{ randAlpha 9 }} }'),
+    { user: 'root' },
+  ],
+  ['a key that the chart does not have', KEEPS, { more: 'x' }],
+])('An edit of %s gives no new output', async (_, template, edit) => {
+  const { first, second } = await afterEdit(template, edit);
+  expect(second.output.renderRef).toBe(first.output.renderRef);
+});
+
+test('What is made of a rotated password follows it, and the random values beside it stay', async () => {
+  const fields =
+    'url: "db://app:{{ $p }}@db?session={{ $t }}", hash: {{ bcrypt $p }}, other: {{ bcrypt $t }}';
+  const { first, second } = await afterEdit(`${KEEPS}{{ $t := randAlpha 12 }}${secret('web', fields)}`);
+  expect(second.values['url']).toBe(first.values['url']?.replace(first.values['p'] ?? '', 'rotated'));
+  expect(second.values['hash']).not.toBe(first.values['hash']);
+  expect(second.values['other']).toBe(first.values['other']);
+});
+
+test('A revert is an upgrade with fresh lookups, and has the random values of its first render', async () => {
+  const template = `${KEEPS}{{ $t := randAlpha 12 }}
+${secret('web', 'token: {{ $t }}, key: {{ genPrivateKey "ecdsa" | quote }}, flags: "first={{ .Release.IsInstall }} id={{ uuidv4 }}"')}
+{{ if .Release.IsUpgrade }}${secret('migration', 'copy: {{ $t }}')}{{ end }}
+---
+apiVersion: v1
+kind: List
+items: [{apiVersion: v1, kind: ConfigMap, metadata: {generateName: in-list-}, data: {listed: {{ randAlpha 12 }} }}]`;
+  const { output, values } = await render(template);
+  const second = await render(template, { p: 'rotated' }, { revision: 3, earlier: { output } });
+  expect(second.values).toEqual({
+    ...values,
+    p: 'rotated',
+    copy: values['token'],
+    flags: values['flags']?.replace('true', 'false'),
+  });
+});
+
+test('The keys of a map have the same order in each render', async () => {
+  const { values, isRepeatable } = await render(secret('a', 'a: "{{ keys .Release | join " " }}"'));
+  expect([values['a'], isRepeatable]).toEqual(['IsInstall IsUpgrade Name Namespace Revision Service', true]);
+});
