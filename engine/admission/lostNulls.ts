@@ -58,12 +58,17 @@ export function nullWarnings(object: KubeObject, before: KubeObject | undefined)
 }
 
 function emptiedBelow(root: Path, object: KubeObject, before: KubeObject | undefined): Path[] {
-  const found = nullsIn(valueAt(object, pointerOf(root)), root).filter((path) =>
-    isMap(valueAt(before, pointerOf(path))),
-  );
+  const found = lostMaps(valueAt(object, pointerOf(root)), valueAt(before, pointerOf(root)), root);
   if (found.length === 0) return [];
   const applied = fieldsOf(managedFieldsOf(object).filter(({ operation }) => operation === 'Apply'));
   return found.filter((path) => valueAt(applied, pointerOf(path.map((name) => `f:${name}`))) !== undefined);
+}
+
+/** A mutating webhook gets the object without the nulls that its schema forbids, although they still fail the request. */
+function lostMaps(value: unknown, before: unknown, path: Path): Path[] {
+  if (!isMap(before)) return [];
+  if (!isMap(value)) return value === null || value === undefined ? [path] : [];
+  return Object.entries(before).flatMap(([name, field]) => lostMaps(value[name], field, [...path, name]));
 }
 
 function nullsIn(value: unknown, path: Path): Path[] {

@@ -15,6 +15,7 @@ const written = (operation: string, spec: object, kind?: string) =>
 test.each([
   [withValues({ a: 1 }), withValues(null), 'Apply', ['/spec/content/helm/values']],
   [{ healthAssessment: { a: 1 } }, { healthAssessment: null }, 'Apply', ['/spec/healthAssessment']],
+  [{ pin: { history: 1 } }, {}, 'Apply', []],
   [{ template: { spec: { pin: { a: 1 } } } }, { template: { spec: { pin: null } } }, 'Update', []],
   [{}, { healthAssessment: null }, 'Apply', []],
   [withValues({ a: { b: 1 } }), withValues({ a: null }), 'Apply', []],
