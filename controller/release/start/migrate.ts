@@ -1,6 +1,7 @@
 import { FIELD_MANAGER, RESOURCES } from '../../../api/group.ts';
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
+import { managedFieldsOf } from '../../../engine/drift/mark.ts';
 import { migratedStatus } from '../../../engine/status/migrate.ts';
 import { writeStatus } from '../../base/own.ts';
 import type { Services } from '../../run/services.ts';
@@ -22,5 +23,14 @@ export async function migrate({ home: { client }, log }: Services, release: Rele
   const patched = await client.patch<Release>(RESOURCES.Release, metadata, { type: 'json', patch }, options);
   log.info({ release: storeKey(release) }, 'migrated the status from format 1');
   // Later applies only remove the fields that an apply has set.
-  return (await writeStatus(client, RESOURCES.Release, { ...patched, status: {} }, status)) ?? patched;
+  const applied =
+    (await writeStatus(client, RESOURCES.Release, { ...patched, status: {} }, status)) ?? patched;
+  // Kubernetes 1.34 gives the patched fields a second owner, which would keep them for ever.
+  const owners = managedFieldsOf(applied);
+  const managedFields = owners.filter(
+    ({ operation, subresource }) => operation === 'Apply' || subresource !== 'status',
+  );
+  if (managedFields.length === owners.length) return applied;
+  const alone = { metadata: { resourceVersion: applied.metadata.resourceVersion, managedFields } };
+  return await client.patch<Release>(RESOURCES.Release, metadata, { type: 'merge', patch: alone });
 }
