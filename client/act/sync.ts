@@ -100,7 +100,8 @@ export class SyncFollower {
   see(release: Release): SyncState {
     const { hookSync, hooks } = release.status ?? {};
     if (release.metadata.deletionTimestamp !== undefined && hookSync?.request === this.#id)
-      return hasFailedDeleteHook(hooks)
+      // The hooks are stored before the condition that says why one has failed.
+      return hasFailedDeleteHook(hooks) && readinessOf(release).message.includes('to run it again')
         ? { phase: 'failed', why: readinessOf(release).message }
         : { phase: 'running' };
     const taken = this.#findHandled(release);

@@ -129,6 +129,8 @@ test('A rotated password stays through a restart and a pin, and the chart gives 
   const fourth = await rotate('the-fourth');
   await releases.requestSyncAndWait('pinned');
   await releases.patch({ spec: { pin: null } });
+  // Leaving an earlier version is an upgrade.
+  first['state'] = 'false 2';
   await spreads(fourth);
 
   await releases.cluster.kubectl('delete', 'secret/db', '-n', releases.namespace, '--wait=false');
