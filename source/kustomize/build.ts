@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { idlePatches } from './idlePatches.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import type { Content } from '../../api/release.ts';
@@ -36,10 +37,19 @@ export async function missingBases({ source, content, bases }: KustomizeStep): P
 }
 
 /** Builds the kustomization at `content.path`. @throws RenderError, SourceError */
-export async function kustomize(
+export async function kustomize(step: KustomizeStep, call: KustomizeCall): Promise<TextFile[]> {
+  const output = await built(step, call);
+  const warnings = await idlePatches(
+    step.content,
+    async (content) => (await built({ ...step, content }, call)).text,
+  );
+  return [{ ...output, ...(warnings.length > 0 && { warnings }) }];
+}
+
+async function built(
   { source, content, bases }: KustomizeStep,
   { program, decryption, prepare, signal }: KustomizeCall,
-): Promise<TextFile[]> {
+): Promise<TextFile> {
   const { path = '.' } = content;
   const stage = await Stage.of(await treeOf(source), { content, bases, prepare });
   stage.problems.throwIfAny();
@@ -69,7 +79,7 @@ export async function kustomize(
         stage.problems.throwIfAny();
       }
       const text = await scratch.run(program, [build, '--', posix.normalize(path)], signal);
-      return [{ path: `kustomize build ${path}`, text, madeBy: 'kustomize' }];
+      return { path: `kustomize build ${path}`, text, madeBy: 'kustomize' };
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       if (error.limit !== undefined) throw new OverBudget(path, error.message, error.limit);

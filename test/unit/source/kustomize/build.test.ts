@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Content } from '../../../../api/release.ts';
+import { runPipeline } from '../../../../client/render/pipeline.ts';
 import { type ArchiveEntry, tarOf } from '../../../support/archive.ts';
 import { built, builtByKustomize, configMap, filesFrom, namesIn, type Texts } from './support.ts';
 
@@ -195,4 +196,30 @@ test('A very long error keeps its start', async () => {
   await expect(built({ 'kustomization.yaml': { secretGenerator } }, {})).rejects.toThrow(
     /a literal is not KEY=VALUE[^x]*$/,
   );
+});
+
+test('A patch gets a warning if its target matches no object at the time of the patch', async () => {
+  const patch = '[{op: add, path: /data/a, value: b}]';
+  const patches = [{ name: 'w.b' }, { name: 'live-web' }, { kind: 'Secret' }].map((target) => ({
+    target,
+    patch,
+  }));
+  const content: Content = { type: 'kustomize', path: 'app', kustomize: { patches, namePrefix: 'live-' } };
+  const input = { files: filesFrom(FILES), variables: undefined };
+  const { texts } = await runPipeline(
+    { metadata: { name: 'shop' }, spec: { source: {}, content } },
+    input,
+    {},
+  );
+  expect(texts[0]?.warnings).toEqual(
+    [1, 2].map((index) => expect.stringContaining(`patches[${index}] matches no`) as string),
+  );
+});
+
+test('An error leaves out what is deprecated', async () => {
+  const files = {
+    'a.yaml': configMap('a'),
+    'kustomization.yaml': { commonLabels: { a: 'b' }, resources: ['a.yaml', 'a.yaml'] },
+  };
+  await expect(built(files, {})).rejects.toThrow('kustomize failed: accumulating');
 });
