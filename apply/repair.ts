@@ -1,5 +1,5 @@
 import { FIELD_MANAGER } from '../api/group.ts';
-import type { KubeObject } from '../api/object.ts';
+import { keyOf, type KubeObject, versionOf } from '../api/object.ts';
 import { withIgnoredSpared } from '../engine/drift/spared.ts';
 import { surroundingsOf, withoutObstacles } from '../engine/drift/inTheWay.ts';
 import { type ManagedFields, managedFieldsOf } from '../engine/drift/mark.ts';
@@ -12,11 +12,14 @@ import {
   ApiError,
   isAlreadyExists,
   isInvalid,
+  isNotFound,
+  isUnserved,
   isRecord,
   isTypedLiveError,
   isTypedPatchError,
   unless,
 } from '../kube/transport/errors.ts';
+import { isBuiltInGroup } from '../engine/objects/builtIn.ts';
 import { asAdmitted } from './admitted.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyEmptying } from './emptied.ts';
@@ -41,12 +44,13 @@ export async function applyOrRepair(
     if (admitted) return await applyObject(cluster, admitted, options);
     if (
       !(error instanceof ApiError) ||
-      !(isOfMerge(error) || isOfOldVersion(error) || isTypedLiveError(error))
+      !(isOfMerge(error) || mayBeOfOldVersion(error, sendable.object) || isTypedLiveError(error))
     )
       throw error;
     const { resource, live } = await liveOf(cluster, sendable.object, options.signal);
     if (live === undefined || live.metadata.deletionTimestamp !== undefined) throw error;
-    for (const repair of repairsOf(live, sendable, error)) {
+    const served = error.status === 500 ? await servedVersions(cluster, resource, live) : new Set<string>();
+    for (const repair of repairsOf(live, sendable, error, served)) {
       if (!(await isRepaired(cluster, { resource, live, sendable }, repair, options))) continue;
       if (options.dryRun === true) return { object: live, resource, created: false, isRepaired: true };
       const send = repair.isTakeOver ? applyOrRepair : applyObject;
@@ -55,6 +59,27 @@ export async function applyOrRepair(
     // The first answer is about what the user has written.
     throw error;
   }
+}
+
+/** Those among the other API versions of the managers. The object is read in each, since discovery may be out of date. */
+async function servedVersions(
+  { client }: TargetCluster,
+  resource: ApiResource,
+  live: KubeObject,
+): Promise<Set<string>> {
+  const versions = new Set(
+    managedFieldsOf(live).flatMap(({ apiVersion = live.apiVersion }) =>
+      apiVersion === live.apiVersion ? [] : apiVersion,
+    ),
+  );
+  for (const apiVersion of versions)
+    if (
+      (await client
+        .get({ ...resource, version: versionOf(apiVersion) }, live.metadata)
+        .catch(unless(isNotFound, isUnserved))) === undefined
+    )
+      versions.delete(apiVersion);
+  return versions;
 }
 
 interface Repair {
@@ -68,7 +93,12 @@ interface Repair {
  * What may help, in the order to try it. An adoption removes the fields of the previous tool with a second apply: if they are in the
  * way, the first one has to.
  */
-function repairsOf(live: KubeObject, { object, isFilled, ignored }: Sendable, error: ApiError): Repair[] {
+function repairsOf(
+  live: KubeObject,
+  { object, isFilled, ignored }: Sendable,
+  error: ApiError,
+  served: ReadonlySet<string>,
+): Repair[] {
   const takeOver = (owners: ManagedFields[] | undefined): Repair => ({
     changes: owners !== undefined && isOfMerge(error) ? takeOverPatch(live, owners) : [],
     isTakeOver: true,
@@ -81,7 +111,7 @@ function repairsOf(live: KubeObject, { object, isFilled, ignored }: Sendable, er
         isFilled,
       ),
     ),
-    { changes: repairOf(live, object, error), isTakeOver: false },
+    { changes: repairOf(live, object, error, served), isTakeOver: false },
     takeOver(withEditsTaken(live, FIELD_MANAGER, surroundingsOf(object, error.details?.causes ?? []))),
   ].filter(({ changes }) => changes.length > 0);
 }
@@ -133,21 +163,33 @@ function repeatsNodePort(error: unknown): boolean {
   return error instanceof ApiError && error.serverMessage.includes('duplicate nodePort');
 }
 
-/** The API server compares fields in the version of each manager, whose schema may lack those of a newer one. */
-function isOfOldVersion(error: ApiError): boolean {
+/**
+ * The API server converts an object to the version of each of its managers. That fails if the version is gone, or if its schema
+ * lacks a newer field.
+ */
+function mayBeOfOldVersion(error: ApiError, manifest: KubeObject): boolean {
+  const isCustom = !isBuiltInGroup(keyOf(manifest).group) && !isTypedLiveError(error);
   return (
     error.status === 500 &&
     !isTypedPatchError(error) &&
-    error.serverMessage.includes('not declared in schema')
+    (isCustom || error.serverMessage.includes('not declared in schema'))
   );
 }
 
-function repairOf(live: KubeObject, manifest: KubeObject, error: ApiError): object[] {
-  if (isOfOldVersion(error)) {
+function repairOf(
+  live: KubeObject,
+  manifest: KubeObject,
+  error: ApiError,
+  served: ReadonlySet<string>,
+): object[] {
+  if (mayBeOfOldVersion(error, manifest)) {
     const { apiVersion } = manifest;
     const entries = managedFieldsOf(live);
-    if (entries.every((entry) => entry.apiVersion === apiVersion)) return [];
-    const value = entries.map((entry) => ({ ...entry, apiVersion }));
+    const isInTheWay = ({ apiVersion: version = '' }: ManagedFields): boolean =>
+      version !== apiVersion &&
+      (!served.has(version) || error.serverMessage.includes('not declared in schema'));
+    if (!entries.some(isInTheWay)) return [];
+    const value = entries.map((entry) => (isInTheWay(entry) ? { ...entry, apiVersion } : entry));
     return [{ op: 'replace', path: '/metadata/managedFields', value }];
   }
   // An update, unlike an apply, accepts a stored value whose type the CRD has changed.

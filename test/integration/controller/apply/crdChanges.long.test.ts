@@ -303,3 +303,27 @@ describe('A CRD that changes under its instance', () => {
     expect(await releases.findAt(path)).toBeUndefined();
   });
 });
+
+test('An object can be changed after its CRD has dropped the version of one of its managers', async () => {
+  const { api } = releases.cluster;
+  const group = `${releases.namespace}.convoy.kumodo.io`;
+  const boat = (size: number) =>
+    sourceOf({ apiVersion: `${group}/v1`, kind: 'Boat', metadata: { name: 'titanic' }, spec: { size } });
+  const serve = (...more: object[]) =>
+    api.must('PATCH', `${CRDS}/boats.${group}`, { spec: { versions: [version('v1', true, true), ...more] } });
+  const old = `/apis/${group}/v1beta1/namespaces/${releases.namespace}/boats/titanic`;
+  await createCrd(group);
+  await serve(version('v1beta1', true, false));
+  await releases.create({ source: { inline: boat(1) } });
+  await expect.poll(() => releases.findAt(old)).toBeDefined();
+  await api.must('PATCH', old, { status: { phase: 'Ready' } });
+  await serve();
+  await expect.poll(() => releases.findAt(old)).toBeUndefined();
+
+  await releases.inline(boat(2));
+  await releases.ready('Applied');
+  expect(await releases.findAt(old.replace('v1beta1', 'v1'))).toMatchObject({
+    spec: { size: 2 },
+    status: { phase: 'Ready' },
+  });
+});
