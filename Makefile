@@ -111,6 +111,9 @@ bench-chart: build kubernetes tools ## charts of 500 and 5,000 objects beside he
 bench-local: build kubernetes tools ## apply --local beside helm upgrade --install --wait: the chart of helm create, and 500 objects
 	@node test/bench/applyLocal.ts
 
+bench-prune: build kubernetes ## 200 Releases on one repository: the requests of a commit, and the time of a prune
+	@node test/bench/prune.ts
+
 bench-many: build kubernetes tools ## 100 Releases of a small chart beside helm: an install and an upgrade
 	@node test/bench/many.ts
 

@@ -27,6 +27,10 @@ export const SYNC = `${PREFIX}sync`;
 /** @public */
 export const SYNC_REQUESTED_BY = `${PREFIX}sync-requested-by`;
 
+/** The waiting objects that `release prune` has released for deletion, and who ran it. */
+export const PRUNE_CONFIRMED = `${PREFIX}prune-confirmed`;
+export const PRUNE_CONFIRMED_BY = `${PREFIX}prune-confirmed-by`;
+
 /** On a Release: the emergency edits that it allows. On an object: a digest of the manifest that was last applied beside them. */
 export const ALLOWED_DRIFT = `${PREFIX}allowed-drift`;
 
@@ -220,6 +224,16 @@ const ON_RELEASES: readonly Row[] = [
     name: SYNC_REQUESTED_BY,
     values: 'a user name',
     meaning: 'who requested the sync; set by the webhook, which overwrites any value from a client',
+  },
+  {
+    name: PRUNE_CONFIRMED,
+    values: 'a digest for each object, separated by commas',
+    meaning: 'the waiting objects that may be deleted; set by `kubectl convoy release prune`',
+  },
+  {
+    name: PRUNE_CONFIRMED_BY,
+    values: 'a user name',
+    meaning: 'who confirmed the prune; set by the webhook, which overwrites any value from a client',
   },
   {
     name: TAKEN_BACK,

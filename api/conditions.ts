@@ -8,6 +8,8 @@ export const CONDITION_TYPES = {
     'the last rollout became healthy before its deadline (only with `spec.failurePolicy`; the condition stays if the policy is removed)',
   RollbackReady:
     'by a dry run when the current render was applied, the last healthy one before it can be applied again (only with a rollback policy); it does not judge data',
+  Pruned:
+    'False while objects that have left the render wait to be deleted, and absent otherwise; it does not affect Ready',
 } as const;
 
 /** Conditions of a Fleet and a FleetRollout. */
@@ -120,6 +122,10 @@ export const ROLLBACK_READY_REASONS = {
   },
   NotRestorable: { status: 'False', meaning: 'the message names what could not go back' },
   NotTested: { status: 'Unknown', meaning: 'the dry run has failed for another reason' },
+} as const satisfies Record<string, ReasonDoc>;
+
+const PRUNED_REASONS = {
+  PruneWaiting: { status: 'False', meaning: 'the message names the objects, and what each waits for' },
 } as const satisfies Record<string, ReasonDoc>;
 
 /**
@@ -288,6 +294,7 @@ export type ConditionReason =
   | ReadyReason
   | RolloutReason
   | keyof typeof ROLLBACK_READY_REASONS
+  | keyof typeof PRUNED_REASONS
   | RuleSetReason
   | ClusterReason
   | FleetReadyReason
@@ -301,6 +308,7 @@ export const REASONS = {
   Healthy: HEALTHY_REASONS,
   RolloutSucceeded: ROLLOUT_REASONS,
   RollbackReady: ROLLBACK_READY_REASONS,
+  Pruned: PRUNED_REASONS,
   Ready: READY_REASONS,
 } as const satisfies Record<ReleaseConditionType, Record<string, ReasonDoc>>;
 

@@ -10,6 +10,30 @@ import { waveNumber } from './wave.ts';
 const STAGES = ['Namespaces', 'Types', 'Prerequisites', 'Regular', 'Late', 'Instances'] as const;
 export type StageName = (typeof STAGES)[number];
 
+export const WAIT_FIELDS = {
+  for: oneOf(
+    'What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, or another Object that waits.',
+    ['Answer', 'Handover', 'Confirmation', 'Workload', 'Object'] as const,
+  ),
+  why: string('The reason, for people.', 2048),
+  until: optional(time('When the wait ends by itself. If absent, it has no limit.')),
+};
+
+const wait = object('Why the object is not deleted yet.', {
+  ...WAIT_FIELDS,
+  heir: optional(string('UID of the Release that wants the object.', 128)),
+});
+export type Wait = Static<typeof wait>;
+
+const leaving = object('Set once the object has left the render.', {
+  at: time('When the change began that removed it.'),
+  after: optional(string('The last revision that had the object.', 1024)),
+  by: optional(string('The first applied revision without it.', 1024)),
+  goesBack: optional(boolean('If true, a rollback or a pin has removed it.')),
+  wait: optional(wait),
+});
+export type Leaving = Static<typeof leaving>;
+
 const entry = object('One object that the Release has applied or is about to apply.', {
   group: string('API group; "" is the core group.', 253),
   version: string('API version with which the object was applied.', 63),
@@ -35,9 +59,8 @@ const entry = object('One object that the Release has applied or is about to app
       'If true, the object existed before the Release applied it, so a rollback does not delete it. Such a Namespace is never deleted.',
     ),
   ),
-  handedOver: optional(
-    boolean('If true, another Release may adopt the object, and this one never deletes it.'),
-  ),
+  handedOver: optional(boolean('If true, another Release may adopt the object.')),
+  leaving: optional(leaving),
   unproven: optional(
     boolean(
       'If true, the object existed before, and no earlier render with it was healthy. Unless its own render is, a prune leaves its data.',

@@ -108,6 +108,10 @@ export const MAX_MISSING_TYPES = 32;
 export const MAX_NOT_RESTORED = 10;
 /** Maximum number of objects in `status.awaited`. */
 export const MAX_AWAITED = 5000;
+/** Objects that `status.unpruned` names. */
+export const MAX_UNPRUNED = 20;
+/** How long an object without data waits for a Release that cannot say whether it wants it. */
+export const PRUNE_WAIT_MS = 600_000;
 
 export const MAX_ALLOWANCES = 32;
 export const MAX_ALLOWED_PATHS = 32;

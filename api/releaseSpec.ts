@@ -149,6 +149,16 @@ const syncPolicy = object(
             },
           ),
         ),
+        confirm: optional(
+          list(
+            'Kinds whose objects are deleted only after `kubectl convoy release prune`, also when the Release is deleted.',
+            string(
+              'A kind such as PersistentVolumeClaim, or with its group, such as Cluster.postgresql.cnpg.io.',
+              317,
+            ),
+            { maxItems: 64 },
+          ),
+        ),
         after: optional(
           oneOf(
             'With Healthy, they stay until all objects of the render are healthy.',

@@ -11,6 +11,7 @@ import {
   MAX_BASES,
   MAX_ACTOR,
   MAX_AWAITED,
+  MAX_UNPRUNED,
   MAX_NOT_RESTORED,
   MAX_HOOKS,
   MAX_DEPENDENCIES,
@@ -24,6 +25,7 @@ import {
   MAX_WAVES,
   SYNC_HISTORY,
 } from './limits.ts';
+import { WAIT_FIELDS } from './inventory.ts';
 import { commitStatuses } from './notifications.ts';
 import {
   boolean,
@@ -482,6 +484,25 @@ export const releaseStatus = object('Observed state of the Release; written only
     }),
   ),
   bringsReleases: optional(boolean('If true, its render has Releases or sets that are not applied yet.')),
+  replaced: optional(
+    object(
+      'The last change of the render. A prune finds by it which other Releases the same commits have touched.',
+      {
+        revision: string('The last revision that gave the render before.', 1024),
+        at: time('When the change was first seen.'),
+      },
+    ),
+  ),
+  unpruned: optional(
+    object('Objects that have left the render, and wait to be deleted or handed over.', {
+      count: integer('How many there are.'),
+      objects: list(
+        'The first of them.',
+        object('One object.', { object: string('Its kind, namespace and name.', 1024), ...WAIT_FIELDS }),
+        { maxItems: MAX_UNPRUNED },
+      ),
+    }),
+  ),
   awaited: optional(
     list(
       'UIDs of objects of other Releases that this one waits for; those hand them over instead of deleting them.',

@@ -22,6 +22,7 @@ import {
   isUnauthorized,
 } from '../kube/transport/errors.ts';
 import { BeingRecreated, NamesTaken } from './errors.ts';
+import { SHRINKS, SIZE } from './grownClaim.ts';
 
 interface ApplyErrorInit {
   key: ObjectKey;
@@ -82,6 +83,10 @@ const REMEDIES: readonly Advice[] = [
   {
     applies: says(/failed to create typed live object/),
     advice: 'its stored value does not fit the CRD any more: correct or remove it with kubectl edit',
+  },
+  {
+    applies: says(SHRINKS),
+    advice: `a claim cannot shrink: write its size into the source, or list ${SIZE} of the claim in spec.syncPolicy.ignoreFields`,
   },
   { applies: says(/duplicate entries for key/), advice: 'remove one of them' },
   {

@@ -1,7 +1,7 @@
 import pMap from 'p-map';
 import { PRUNE, PRUNE_DISABLED } from '../api/annotations.ts';
 import type { InventoryEntry } from '../api/inventory.ts';
-import { describe, isNamespace, type KubeObject, type ObjectKey } from '../api/object.ts';
+import { describe, isNamespace, keyString, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { isOwnedBy } from '../api/ownership.ts';
 import { wasHook } from '../engine/render/markHook.ts';
 import {
@@ -13,14 +13,16 @@ import {
   reasonToLeave,
 } from '../engine/plan/deletion.ts';
 import { reasonToStay } from '../engine/plan/successors.ts';
+import { isOfInstallation } from '../engine/prune/installation.ts';
+import { isAccount } from './neededLater.ts';
 import { NAMESPACES } from '../kube/resource.ts';
 import { isForbidden, unless } from '../kube/transport/errors.ts';
 import { CONCURRENCY } from './cluster.ts';
 import type { DeletionDecision, DeletionScope } from './deletionScope.ts';
 import { entryKey, isUnproven } from './inventory.ts';
-import { LiveObjects, outlineOf } from './liveObjects.ts';
+import { type Deletable, LiveObjects, outlineOf } from './liveObjects.ts';
 import { otherOwner, type OwnerSearch } from './ownership.ts';
-import { instancesLeft, instancesText, isKept, keptInside } from './takenAlong.ts';
+import { finalizedInside, instancesLeft, instancesText, isKept, keptInside } from './takenAlong.ts';
 import { wantedNamespace } from './targetNamespace.ts';
 import { withTies } from './ties.ts';
 import { isLastingHook } from '../engine/render/chartObjects.ts';
@@ -36,18 +38,47 @@ export async function decideDeletions(
   scope: DeletionScope,
   entries: readonly InventoryEntry[],
 ): Promise<DeletionDecision[]> {
-  const home = await homeOf(scope, entries);
-  const objects = new LiveObjects(scope.cluster, scope.signal);
-  const decisions = await pMap(entries, (entry) => decide(scope, home, objects, entry), {
-    concurrency: CONCURRENCY,
-  });
   const checked: DeletionDecision[] = [];
-  for (const decision of decisions) checked.push(await withoutLosses(scope, decision));
+  for (const decision of await decideEachAlone(scope, entries))
+    checked.push(await withoutLosses(scope, decision));
   return await withTies(scope, checked);
 }
 
+/** The custom resources with finalizers that no entry lists, in those Namespaces among the entries that will be deleted. */
+export async function doomedInstances(
+  scope: DeletionScope,
+  entries: readonly InventoryEntry[],
+): Promise<Deletable[]> {
+  const listed = new Set(scope.listed.map(keyString));
+  const doomed: Deletable[] = [];
+  for (const namespace of entries.filter(isNamespace)) {
+    const found = (await finalizedInside(scope, namespace.name)).filter(
+      ({ key }) => !listed.has(keyString(key)),
+    );
+    if (found.length === 0) continue;
+    const inside = await decideDeletions(
+      scope,
+      entries.filter((entry) => entry.namespace === namespace.name),
+    );
+    if (inside.some(({ action }) => action !== 'delete' && action !== 'gone')) continue;
+    const [decision] = await decideDeletions(scope, [namespace]);
+    if (decision?.action === 'delete') doomed.push(...found);
+  }
+  return doomed;
+}
+
+/** The same as decideDeletions, without a look at what would go with the objects. */
+export async function decideEachAlone(
+  scope: DeletionScope,
+  entries: readonly InventoryEntry[],
+): Promise<DeletionDecision[]> {
+  const home = await homeOf(scope, entries);
+  const objects = new LiveObjects(scope.cluster, scope.signal);
+  return await pMap(entries, (entry) => decide(scope, home, objects, entry), { concurrency: CONCURRENCY });
+}
+
 async function decide(
-  { release, keptUids, manifests, left, awaited, goingBack }: DeletionScope,
+  { cluster, release, keptUids, manifests, left, awaited, actsAs, goingBack }: DeletionScope,
   home: HomeNamespace,
   objects: LiveObjects,
   entry: InventoryEntry,
@@ -70,9 +101,14 @@ async function decide(
     reasonToLeave(live, release, entry, home, sparesAdopted) ?? reasonToStay(live, { keptUids, manifests });
   if (why !== undefined) return { entry, action: 'leave', why };
   const heir = awaited?.get(live.metadata.uid ?? '');
-  if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to the Release ${heir}` };
-  if (entry.handedOver === true)
-    return { entry, action: 'leave', why: 'it is handed over to another Release' };
+  if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to ${heir.name}` };
+  if (cluster.isHome && isOfInstallation(live, release))
+    return {
+      entry,
+      action: 'leave',
+      why: 'it is a part of Convoy, which only kubectl convoy uninstall removes',
+    };
+  if (isAccount(entry, actsAs)) return { entry, action: 'leave', why: 'this Release acts as it' };
   if (isPruned && contentTypeOf(release.spec, release.status) === 'helm' && isLastingHook(live))
     return { entry, action: 'leave', why: 'it is a hook of the chart, which Helm would keep' };
   const target = { key: entryKey(entry), resource, live: outlineOf(live) };

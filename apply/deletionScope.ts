@@ -2,6 +2,7 @@ import type { InventoryEntry } from '../api/inventory.ts';
 import type { ObjectKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import type { Staying } from '../engine/plan/successors.ts';
+import type { Neighbor } from '../engine/prune/verdict.ts';
 import type { KubeClient } from '../kube/client.ts';
 import type { TargetCluster } from './cluster.ts';
 import type { Deletable } from './liveObjects.ts';
@@ -17,7 +18,9 @@ export interface DeletionScope extends Staying {
   /** Objects that the same deletion has left in place so far. */
   left: readonly ObjectKey[];
   /** The other Releases that wait for objects, by the UIDs of these. */
-  awaited?: ReadonlyMap<string, string>;
+  awaited?: ReadonlyMap<string, Neighbor>;
+  /** The user name of the ServiceAccount that deletes. */
+  actsAs?: string | undefined;
   /** Another Release that applies the object too. If both have taken it at once, that one does not wait for it yet. */
   rivalFor?: (key: ObjectKey) => string | undefined;
   /** UIDs of objects that are deleted earlier: a preview still finds them. */

@@ -1,7 +1,7 @@
-import type { InventoryEntry } from '../api/inventory.ts';
+import type { InventoryEntry, Wait } from '../api/inventory.ts';
 import { keyString, type ObjectKey } from '../api/object.ts';
 import type { JobRecord, ReleaseStatus } from '../api/release.ts';
-import { omit } from '../engine/objects/value.ts';
+import { omit, sameJson } from '../engine/objects/value.ts';
 import { objectsOfPlan, type Plan } from '../engine/plan/plan.ts';
 
 /** How a Job has ended, as far as it is known. */
@@ -138,6 +138,29 @@ export class Inventory {
     return entry?.purged === true && entry.uid === undefined;
   }
 
+  /** Records why an object that has left the render is not deleted yet; undefined if nothing holds it. */
+  waits(key: ObjectKey, wait: Wait | undefined): void {
+    const entry = this.get(key);
+    if (entry?.leaving === undefined) return;
+    const leaving = { ...omit(entry.leaving, 'wait'), ...(wait && { wait }) };
+    this.set({
+      ...omit(entry, 'handedOver'),
+      leaving,
+      ...(wait?.for === 'Handover' && { handedOver: true }),
+    });
+  }
+
+  /** Records that the object is never deleted, and that any Release may adopt it. */
+  givenUp(key: ObjectKey): void {
+    const entry = this.get(key);
+    if (entry === undefined) return;
+    this.set({ ...entry, ...(entry.leaving && { leaving: omit(entry.leaving, 'wait') }), handedOver: true });
+  }
+
+  waiting(): InventoryEntry[] {
+    return [...this.#entries.values()].filter(({ leaving }) => leaving?.wait !== undefined);
+  }
+
   drop(key: ObjectKey): void {
     if (this.#entries.delete(keyString(key))) this.#hasChanged = true;
   }
@@ -175,6 +198,7 @@ function sameEntry(a: InventoryEntry, b: InventoryEntry): boolean {
     a.existedBefore === b.existedBefore &&
     a.unproven === b.unproven &&
     a.handedOver === b.handedOver &&
+    sameJson(a.leaving ?? null, b.leaving ?? null) &&
     a.kept === b.kept &&
     a.ahead === b.ahead &&
     a.purged === b.purged &&

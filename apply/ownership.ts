@@ -94,7 +94,10 @@ export async function ownershipOf(
   const isOurs = isKnown || (isListed && isOwnedBy(live, release));
   const isFree = shared !== undefined || (isKnown && isOwnedBy(live, release));
   const other = isFree ? undefined : await otherOwner(scope, { key, live });
-  const owner = other !== undefined && (await givesUp(scope, other)) ? undefined : other;
+  const owner =
+    other !== undefined && ((await givesUp(scope, other)) || (await isLeaving(scope, other)))
+      ? undefined
+      : other;
   return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs, owner }) };
 }
 
@@ -128,6 +131,30 @@ function givesUp(scope: OwnershipScope, owner: string): Promise<boolean> {
   return givenUp.getOrInsertComputed(scope, () => new Map()).getOrInsertComputed(owner, find);
 }
 
+const leaving = new WeakMap<OwnershipScope, Map<string, Promise<boolean>>>();
+
+/** Whether the parent of a Release is about to prune it. The gate before that prune may wait for the one that takes its place. */
+function isLeaving(scope: OwnershipScope, owner: string): Promise<boolean> {
+  const { home, target, release } = scope;
+  const [name = '', namespace = ''] = owner.split(' in ');
+  const find = async (): Promise<boolean> => {
+    if (labelledOwner(release) === '' || (!target.isHome && namespace !== release.metadata.namespace))
+      return false;
+    const live = await home.get(RESOURCES.Release, { namespace, name });
+    const [place = '', parent] = labelledOwner(live).split('/');
+    if (parent === undefined || keptBy(live) !== undefined) return false;
+    const { items } = await home.listAll<ReleaseInventory>(RESOURCES.ReleaseInventory, {
+      namespace: place,
+      labelSelector: `${RELEASE_LABEL}=${parent}`,
+    });
+    const entry = items.flatMap(({ spec }) => spec.entries).find(({ uid }) => uid === live.metadata.uid);
+    return entry?.leaving !== undefined && (entry.kept ?? entry.handedOver) === undefined;
+  };
+  return leaving
+    .getOrInsertComputed(scope, () => new Map())
+    .getOrInsertComputed(owner, async () => (await find().catch(unless(isNotFound, isForbidden))) ?? false);
+}
+
 /**
  * `NAME in NAMESPACE` of the other Release whose inventory lists the object; undefined if there is none. For Releases of other
  * namespaces on other clusters, the labels decide alone: the server of a tenant could send any, and learn what others own.
@@ -146,12 +173,15 @@ export async function otherOwner(
   const owners = known.getOrInsertComputed(`${namespace}/${name}`, () =>
     readOtherOwners(scope, { namespace, name }),
   );
-  return (await owners).get(keyString(key));
+  const found = await owners;
+  return found.get(keyString(key)) ?? found.get(EVERY_OBJECT);
 }
 
 export type OwnerSearch = Pick<OwnershipScope, 'home' | 'target' | 'release'>;
 /** `NAME in NAMESPACE` of Releases, by the keys of their objects. */
 type Owners = ReadonlyMap<string, string>;
+
+const EVERY_OBJECT = '';
 
 /** A scope lasts for one check of all objects, of which thousands may have the same labels. */
 const listedIn = new WeakMap<OwnerSearch, Map<string, Promise<Owners>>>();
@@ -167,6 +197,17 @@ async function readOtherOwners(
   });
   const isOther = (owner: { name: string }): boolean =>
     owner.name !== release.metadata.name || namespace !== release.metadata.namespace;
+  if (items.length === 0 && isOther({ name })) {
+    // Any other Release would have restored its inventory at once.
+    const owner = await home
+      .get<Release>(RESOURCES.Release, { namespace, name })
+      .catch(unless(isNotFound, isForbidden));
+    const hasLostIt =
+      owner?.spec.suspend === true &&
+      owner.metadata.deletionTimestamp === undefined &&
+      (owner.status?.inventory?.entries ?? 0) > 0;
+    if (hasLostIt) return new Map([[EVERY_OBJECT, `${name} in ${namespace}`]]);
+  }
   return new Map(
     items.flatMap(({ metadata, spec }) => {
       const owner = metadata.ownerReferences?.find(isOther);

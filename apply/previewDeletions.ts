@@ -4,6 +4,7 @@ import { DEFAULTS } from '../api/limits.ts';
 import { keyString, type ObjectKey } from '../api/object.ts';
 import { planDeletion } from '../engine/plan/deletion.ts';
 import { keysOfHooks, objectsOfPlan, type Plan } from '../engine/plan/plan.ts';
+import { mayGoNow } from '../engine/prune/verdict.ts';
 import { ApiError } from '../kube/transport/errors.ts';
 import { applyErrorOf } from './applyError.ts';
 import { CONCURRENCY, partition } from './cluster.ts';
@@ -61,13 +62,17 @@ async function preview(
     left,
     deletedBefore,
     goingBack,
+    actsAs:
+      release.status?.local === undefined
+        ? `system:serviceaccount:${release.metadata.namespace ?? ''}:${release.spec.serviceAccountName ?? DEFAULTS.serviceAccountName}`
+        : undefined,
     signal,
   };
 
   const stages = planDeletion(redundant, staying).flatMap((wave) => wave.stages);
   const previews: ObjectPreview[] = [];
   for (const { entries } of stages) {
-    const decisions = await decideEach(deletion, entries);
+    const decisions = (await decideEach(deletion, entries)).map((one) => withVerdict(deletion, one));
     for (const decision of decisions) {
       if (decision.action === 'leave') left.push(entryKey(decision.entry));
       if (decision.action === 'delete') deletedBefore.add(decision.target.live.metadata.uid ?? '');
@@ -77,6 +82,28 @@ async function preview(
   const decided = new Set(stages.flatMap(({ entries }) => entries));
   const inUse = redundant.filter((entry) => !decided.has(entry));
   return [...previews, ...inUse.map((entry) => leave(entry, 'objects of this Release that stay are in it'))];
+}
+
+/** Only the controller can ask other Releases, so this goes by the answers that it has recorded. */
+function withVerdict(
+  { release, manifests, goingBack }: DeletionScope,
+  decision: DeletionDecision | Unread,
+): DeletionDecision | Unread {
+  if (decision.action !== 'delete') return decision;
+  const { entry } = decision;
+  const { leaving = { at: '', goesBack: goingBack !== undefined } } = entry;
+  const answers =
+    leaving.wait?.for === 'Answer' || leaving.wait?.for === 'Handover' ? undefined : { silent: [] };
+  const verdict = mayGoNow(
+    { ...entry, leaving },
+    { release, manifests, answersFor: () => answers, limitMs: 0, now: 0 },
+  );
+  if (verdict.is === 'go') return decision;
+  return {
+    entry,
+    action: 'leave',
+    why: verdict.is === 'leave' ? verdict.why : `its prune waits: ${verdict.wait.why}`,
+  };
 }
 
 /** An object that could not be read, so that it is unknown what a sync does with it. */

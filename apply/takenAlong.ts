@@ -2,6 +2,7 @@ import pMap from 'p-map';
 import { RELEASE_LABEL } from '../api/annotations.ts';
 import { describe, isNamespace, keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { count } from '../api/text.ts';
+import { isBuiltInGroup } from '../engine/objects/builtIn.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
 import { keptByTool } from '../engine/objects/otherAnnotations.ts';
 import { isDefinition } from '../engine/objects/types.ts';
@@ -11,7 +12,7 @@ import { CLAIM } from '../engine/plan/successors.ts';
 import { crdResources } from '../kube/discovery/crdResources.ts';
 import { type Discovery, DiscoveryIncomplete } from '../kube/discovery/discovery.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { isForbidden, isNotFound, unless } from '../kube/transport/errors.ts';
+import { isForbidden, isNotFound, isUnserved, unless } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import type { DeletionScope } from './deletionScope.ts';
 import { otherOwner, type OwnerSearch } from './ownership.ts';
@@ -96,6 +97,24 @@ export async function keptInside(
   const ofOthers: ObjectKey[] = [];
   for (const live of found) if (!isLeftover(live) && (await isOfAnother(live))) ofOthers.push(keyOf(live));
   return { disabled: found.filter((live) => isKept(live, release)).map(keyOf), ofOthers };
+}
+
+/** The custom resources in a Namespace that need their operator in order to go. Types that may not be listed are left out. */
+export async function finalizedInside(
+  { cluster, signal }: DeletionScope,
+  namespace: string,
+): Promise<Deletable[]> {
+  const resources = await cluster.discovery.recent(0);
+  const list = async (resource: ApiResource): Promise<Deletable[]> => {
+    const page = await cluster.client
+      .listAll(resource, { namespace, metadataOnly: true, signal })
+      .catch(unless(isNotFound, isForbidden, isUnserved));
+    return (page?.items ?? []).flatMap((live) =>
+      (live.metadata.finalizers ?? []).length > 0 ? { key: keyOf(live), resource, live } : [],
+    );
+  };
+  const custom = onePerType(resources).filter(({ group }) => !isBuiltInGroup(group));
+  return (await pMap(custom, list, { concurrency: CONCURRENCY })).flat();
 }
 
 /** Policies copy Secrets and ConfigMaps into each Namespace, with their labels. */

@@ -18,6 +18,7 @@ import {
 } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
+import { SHRINKS, withSizes } from './grownClaim.ts';
 import { awaitGone, blockers } from './gone.ts';
 import {
   applyObject,
@@ -245,7 +246,7 @@ async function sendBody(
   const send = POLICIES[updatePolicy === 'Apply' && wasRecreated(headless) ? 'Recreate' : updatePolicy];
   const { isFilled = false } = sendable;
   const answer = await send(cluster, sendable, options).catch(async (error: unknown) => {
-    if (!isGoingBack) throw error;
+    if (!isGoingBack) throw await withSizes(cluster, planned.object, error, signal);
     return await goBack(cluster, sendable, options, error);
   });
   const staysHeadless = send === applyOrRepair && wantsAddress(planned.object) && isHeadless(answer.object);
@@ -274,7 +275,7 @@ async function sendBody(
 /** Changes that Kubernetes cannot undo, and with which the earlier version runs all the same. */
 const IRREVERSIBLE: Readonly<Record<string, { refusal: RegExp; why: string }>> = {
   PersistentVolumeClaim: {
-    refusal: /requests\.storage: Forbidden: .*less than/,
+    refusal: SHRINKS,
     why: 'a claim cannot shrink',
   },
   CustomResourceDefinition: {

@@ -17,7 +17,7 @@ import { RuleCatalogue } from './health/ruleCatalogue.ts';
 import { RuleSetStatuses } from './health/ruleSetStatuses.ts';
 import { ClusterWaves } from './observer/clusterWaves.ts';
 import { SetRevisions } from './store/revisions.ts';
-import { Neighbours } from './observer/neighbours.ts';
+import { Questions } from './observer/questions.ts';
 import { StaleStatuses } from './observer/staleStatuses.ts';
 import { Heirs } from './observer/heirs.ts';
 import { HookJobs } from './observer/hookJobs.ts';
@@ -79,6 +79,7 @@ export class Controller {
   readonly #rules: RuleCatalogue;
   readonly #sender: Sender;
   readonly #services: Services;
+  readonly #clusters: Clusters;
   readonly #loop: ReleaseLoop;
   readonly #fleets: Fleets | undefined;
   #sets: Sets | undefined;
@@ -122,6 +123,7 @@ export class Controller {
       }),
       unlessCommand,
     );
+    this.#clusters = clusters;
     const forget = (key: string): void => manager.forget(key);
     this.#loop = manager.add(
       new ReleaseLoop(this.#services, { queue, releases, clusters, shard, time, concurrency, forget }),
@@ -210,13 +212,12 @@ export class Controller {
     );
     const observer = manager.add(this.#observe(home, fault), remembering);
     const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
-    const neighbours = new Neighbours(this.#releases, {
-      wake,
-      supersede: (key) => this.#queue.supersede(key),
-      catchUp: (keys, signal) => this.#services.sources.catchUp(keys, signal),
+    const questions = new Questions(this.#releases, {
+      wake: (key, delayMs) => this.#queue.add(key, delayMs),
+      limitMs: this.#options.pruneWaitMs,
     });
     const readAgain = (key: string): void => {
-      neighbours.unread.changed(key);
+      questions.unread.changed(key);
       wake(key);
     };
     const remoteSources = new RemoteSources({
@@ -235,7 +236,8 @@ export class Controller {
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
       heirs: new Heirs(this.#releases, wake),
-      neighbours,
+      questions: manager.add(questions, remembering),
+      others: this.#others(),
       stale: new StaleStatuses(),
       revisions: new SetRevisions(home.client, log),
       renderTurns: new RenderTurns(),
@@ -245,6 +247,15 @@ export class Controller {
       sources: manager.add(new SourceWatches(home, { wake: readAgain, fault }), remembering),
       hookJobs: manager.add(new HookJobs(home.client, { wake, fault }), remembering),
       wakeups: manager.add(new Wakeups(wake, log), remembering),
+    };
+  }
+
+  #others(): Services['others'] {
+    return {
+      servicesOf: (release) => this.#clusters.of(release),
+      readerOf: (maker) => actingFor(maker, this.#services, this.#options.defaultServiceAccount).sourceReader,
+      targetOf: (release) => this.#clusters.targetOf(release),
+      refresh: (set) => this.#sets?.refresh(set),
     };
   }
 

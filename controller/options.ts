@@ -1,5 +1,5 @@
 import { formatDuration, parsePositiveDuration } from '../api/duration.ts';
-import { DEFAULTS } from '../api/limits.ts';
+import { DEFAULTS, PRUNE_WAIT_MS } from '../api/limits.ts';
 import type { ControllerShard } from '../engine/shards/shard.ts';
 import type { ElectionTimes } from '../kube/lease/election.ts';
 import {
@@ -85,7 +85,7 @@ function electionOf(values: Values, namespace: string): ElectionFlags | undefine
   return elect === 'true' ? { namespace, times } : undefined;
 }
 
-function timeOf(values: Values, flag: keyof typeof ELECTION_FLAGS, otherwise: number): number {
+function timeOf(values: Values, flag: keyof typeof ELECTION_FLAGS | 'prune-wait', otherwise: number): number {
   const text = values[flag];
   if (text === undefined) return otherwise;
   const ms = parsePositiveDuration(text);
@@ -130,6 +130,8 @@ export interface Options extends ProgramOptions {
   installationName: string | undefined;
   /** Number of Releases that are reconciled in parallel. */
   concurrency: number;
+  /** How long an object without data waits for a Release that cannot say whether it wants it. */
+  pruneWaitMs: number;
   renderBudget: Budget;
   renderStore: StoreLocation;
   /** Undefined if leader election is off. */
@@ -163,6 +165,7 @@ const FLAGS = {
   'push-listen': { type: 'string' },
   'installation-name': { type: 'string' },
   concurrency: { type: 'string' },
+  'prune-wait': { type: 'string' },
   'render-memory': { type: 'string' },
   'render-time': { type: 'string' },
   'render-store-credentials': { type: 'string' },
@@ -194,6 +197,9 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
                        names this installation in the statuses of commits (default: the start of the UID of the
                        receiver's Secret)
   --concurrency N      Releases to reconcile in parallel (default 8); a small one counts as 1/32
+  --prune-wait DURATION
+                       how long an object without data, or the deletion of a Release, waits for another Release that
+                       cannot say whether it wants the object (default ${formatDuration(PRUNE_WAIT_MS)})
   --render-memory SIZE memory of helm or kustomize for one source (default 512Mi)
   --render-time DURATION
                        CPU time of one run of them (default 20s)
@@ -265,6 +271,7 @@ export function parseOptions(args: string[]): Options | undefined {
         : { listen: addressOf('push-listen', pushListen), namespace: ownNamespace },
     installationName,
     concurrency,
+    pruneWaitMs: timeOf(values, 'prune-wait', PRUNE_WAIT_MS),
     renderStore,
     election: electionOf(values, ownNamespace),
     shard: shardOf(values),

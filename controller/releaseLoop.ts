@@ -99,7 +99,7 @@ export class ReleaseLoop {
       weightOf: (key) => (this.#light.has(key) ? LIGHT_WEIGHT : 1),
       find: (key) => this.#find(key),
       forget: (key) => {
-        this.#services.neighbours.forget(key);
+        this.#services.questions.unread.forget(key);
         this.#services.stale.forget(key);
         this.#light.delete(key);
         this.#changedMs.delete(key);
@@ -140,7 +140,7 @@ export class ReleaseLoop {
   #add(release: Release): void {
     this.#addToCount(1);
     if (release.status?.conditions !== undefined) this.#services.stale.doubt(storeKey(release), 'inherited');
-    this.#services.neighbours.unread.changed(storeKey(release));
+    this.#services.questions.unread.changed(storeKey(release));
     this.#enqueue(storeKey(release));
     this.#learn(release);
   }
@@ -149,7 +149,7 @@ export class ReleaseLoop {
     const key = storeKey(release);
     if (supersedes(release, previous)) {
       this.#queue.supersede(key);
-      this.#services.neighbours.unread.changed(key);
+      this.#services.questions.unread.changed(key);
     }
     if (concerns(release, previous)) this.#enqueue(key);
     this.#learn(release);
@@ -270,7 +270,7 @@ export class ReleaseLoop {
     this.#changedMs.delete(key);
     try {
       if (!this.#clusters.isKnown(release)) return { isPostponed: true };
-      this.#services.neighbours.unread.reading(key);
+      this.#services.questions.unread.reading(key);
       this.#services.stale.health.reading(key);
       const next = await reconcile(this.#services, this.#clusters, release, { signal, redaction, changedMs });
       this.#services.metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
@@ -286,11 +286,11 @@ export class ReleaseLoop {
   }
 
   #reconciled(written: Release): void {
-    const { neighbours, stale, remoteSources, dependents } = this.#services;
+    const { questions, stale, remoteSources, dependents } = this.#services;
     const key = storeKey(written);
     // The end of the fetch brings the next reconcile.
     if (remoteSources.isFetchingFor(key)) return;
-    neighbours.reconciled(written);
+    questions.unread.read(written);
     if (stale.reconciled(written)) for (const other of dependents.usersOf(key)) this.#queue.add(other);
   }
 

@@ -256,6 +256,18 @@ export const VERBS: readonly Verb[] = [
     load: async () => (await import('./release/pin.ts')).releaseUnpin,
   },
   {
+    path: ['release', 'prune'],
+    positional: '<NAME>',
+    words: '[KIND/NAME...]',
+    summary: 'Delete the objects of a Release that wait to be pruned',
+    flags: ['namespace', 'local', 'timeout'],
+    examples: [
+      ['release prune shop -n apps', 'Delete all that waits for a confirmation or for another Release'],
+      ['release prune shop pvc/data', 'Delete only this object'],
+    ],
+    load: async () => (await import('./apply/prune.ts')).releasePrune,
+  },
+  {
     path: ['release', 'allow-drift'],
     positional: '<NAME>',
     words: 'KIND/NAME [PATH...]',

@@ -3,8 +3,8 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
-import type { ApiResource } from '../../kube/resource.ts';
-import { unlessGone } from '../../kube/transport/errors.ts';
+import { type ApiResource, CUSTOM_RESOURCE_DEFINITIONS } from '../../kube/resource.ts';
+import { isForbidden, unless, unlessGone } from '../../kube/transport/errors.ts';
 
 /** Deletes an object that carries Convoy's finalizer, and removes the finalizer. Not found is fine. */
 export async function removeOwn(client: KubeClient, resource: ApiResource, ref: ObjectName): Promise<void> {
@@ -72,4 +72,18 @@ export async function writeStatus<S extends object, T extends KubeObject & { sta
     strict: false,
   });
   return written.object as KubeObject as T;
+}
+
+/** Whether the CRD of a kind is being deleted. Kubernetes then deletes all its objects, which no user has asked for one by one. */
+export async function isTypeEnding(
+  client: KubeClient,
+  { plural, group }: { plural: string; group: string },
+): Promise<boolean> {
+  const found = await client
+    .list(CUSTOM_RESOURCE_DEFINITIONS, {
+      fieldSelector: `metadata.name=${plural}.${group}`,
+      metadataOnly: true,
+    })
+    .catch(unless(isForbidden));
+  return (found?.items ?? []).some(({ metadata }) => metadata.deletionTimestamp !== undefined);
 }

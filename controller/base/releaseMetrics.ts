@@ -38,6 +38,12 @@ export class ReleaseMetrics {
       ['namespace', 'release', 'state', 'reason'],
       () => this.#releases().flatMap(notReadyRows),
     );
+    meter.computed(
+      'convoy_prune_waiting',
+      '1 for each object in status.unpruned of a Release, with what it waits for',
+      ['namespace', 'release', 'object', 'for', 'why'],
+      () => this.#releases().flatMap(unprunedRows),
+    );
   }
 
   /** @param releases returns all Releases that this process takes care of */
@@ -61,6 +67,13 @@ function notReadyRows(release: Release): Row[] {
   const { state } = standingOf(release, { reason: ready.reason as ReadyReason, message: '' });
   const { namespace = '', name } = release.metadata;
   return [[{ namespace, release: name, state, reason: ready.reason }, 1]];
+}
+
+function unprunedRows({ metadata: { namespace = '', name: release }, status }: Release): Row[] {
+  return (status?.unpruned?.objects ?? []).map(({ object, for: what, why }) => [
+    { namespace, release, object, for: what, why },
+    1,
+  ]);
 }
 
 /** Few edits are allowed at a time, so each one can have a series. */

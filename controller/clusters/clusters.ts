@@ -12,7 +12,7 @@ import { Halt } from '../base/halt.ts';
 import { ReconcileLoop, type Reconciler, type ReportError, type Requeue } from '../base/loop.ts';
 import { writeStatus } from '../base/own.ts';
 import { actingFor } from '../run/actingFor.ts';
-import type { Services } from '../run/services.ts';
+import { HOME, type Services } from '../run/services.ts';
 import { clusterStatus, holdCluster, releaseCluster, releaseFormerSecret } from './cluster.ts';
 import { type ClusterKubeconfig, findKubeconfig, KubeconfigError } from '../../apply/clusterKubeconfig.ts';
 import {
@@ -170,6 +170,16 @@ export class Clusters {
    */
   of(release: Release): Services {
     return actingFor(release, this.#connected(release), this.#defaultServiceAccount);
+  }
+
+  /** See Others.targetOf. Two Clusters are the same if this controller reaches both at one address. */
+  targetOf(release: Release): string {
+    const { clusterRef } = release.spec;
+    const cluster = this.#clusterOf(release);
+    if (clusterRef === undefined || (cluster !== undefined && cluster.spec?.kubeconfig === undefined))
+      return HOME;
+    const key = storeKey({ ...release.metadata, name: clusterRef.name });
+    return this.#links.get(key)?.connection?.server ?? key;
   }
 
   #connected(release: Release): Services {

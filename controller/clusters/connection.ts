@@ -113,6 +113,7 @@ export class Connector {
       const observer = this.#options.observe(target, onFault);
       link.connection = {
         text: kubeconfig.text,
+        server: config.server,
         isAnonymous: (config.token ?? config.certPem) === undefined,
         transport,
         services: { ...this.#home, transport, target, observer, hookJobs, accounts },
@@ -135,6 +136,7 @@ function notAllowed(secret: string, { message, isLocal }: RefusedAddressError): 
 export interface Connection {
   /** The kubeconfig that it was made from: if that changes, the controller reconnects. */
   text: string;
+  server: string;
   /** It has no token or certificate, which only a proxy in front of the API server can make up for. */
   isAnonymous: boolean;
   transport: Transport;

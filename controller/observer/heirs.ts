@@ -2,6 +2,8 @@ import type { ReadyReason } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
+import { asNeighbor } from '../../engine/prune/neighbors.ts';
+import type { Neighbor } from '../../engine/prune/verdict.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 
@@ -29,11 +31,16 @@ export class Heirs {
       onAdd: learn,
       onUpdate: (release, before) => {
         learn(release);
-        if (reasonOf(release) !== reasonOf(before)) this.#wakeParentsOf(release);
+        if (reasonOf(release) !== reasonOf(before) || waitsToEnd(release) !== waitsToEnd(before))
+          this.#wakeParentsOf(release);
         const known = new Set(stoppedBy(before));
         if (stoppedBy(release).every((uid) => known.has(uid))) return;
         for (const other of othersThan(release, releases.list()))
-          if (WAITS_FOR_OTHERS.has(reasonOf(other)) && areRelated(release, other)) wake(storeKey(other));
+          if (
+            (WAITS_FOR_OTHERS.has(reasonOf(other)) || other.status?.unpruned !== undefined) &&
+            areRelated(release, other)
+          )
+            wake(storeKey(other));
       },
       onDelete: (release) => this.#learn(release, false),
     });
@@ -46,7 +53,7 @@ export class Heirs {
       const parent = this.releases.get(labelledOwner(child));
       if (parent === undefined || line.has(parent)) return;
       line.add(parent);
-      if (reasonOf(parent) === 'WaitingForStage' || stoppedBy(release).length > 0)
+      if (release.metadata.deletionTimestamp !== undefined || stoppedBy(release).length > 0)
         this.#wake(storeKey(parent));
     }
   }
@@ -57,24 +64,35 @@ export class Heirs {
   }
 
   /**
-   * The Releases that wait, as `namespace/name`, by the UIDs of the objects.
+   * The Releases that wait, by the UIDs of the objects.
    * @param options `onlyStopped`: without those that could not apply the objects yet
    */
-  awaitedFrom(release: Release, { onlyStopped = false } = {}): Map<string, string> {
+  waitingFor(release: Release, { onlyStopped = false } = {}): Map<string, Neighbor> {
     return new Map(
-      othersThan(release, [...this.#waiting.values()])
-        .filter((other) => areRelated(release, other) && (!onlyStopped || stoppedBy(other).length > 0))
-        .flatMap((other) => (other.status?.awaited ?? []).map((uid) => [uid, storeKey(other)] as const)),
+      this.#near(release)
+        .filter((other) => !onlyStopped || stoppedBy(other).length > 0)
+        .flatMap((other) =>
+          (other.status?.awaited ?? []).map((uid) => [uid, asNeighbor(other, release)] as const),
+        ),
     );
   }
 
   /** Reconciles the Releases that wait, after this one has given up objects. */
   wakeFor(release: Release): void {
-    for (const key of new Set(this.awaitedFrom(release).values())) this.#wake(key);
+    for (const other of this.#near(release)) this.#wake(storeKey(other));
+  }
+
+  #near(release: Release): Release[] {
+    return othersThan(release, [...this.#waiting.values()]).filter((other) => areRelated(release, other));
   }
 }
 
-export function reasonOf({ status }: Release): string | undefined {
+/** Whether it is being deleted, and some of its objects may not go yet. */
+export function waitsToEnd(release: Release | undefined): boolean {
+  return release?.metadata.deletionTimestamp !== undefined && release.status?.unpruned !== undefined;
+}
+
+function reasonOf({ status }: Release): string | undefined {
   return conditionOf(status?.conditions, 'Ready')?.reason;
 }
 
@@ -91,7 +109,7 @@ function areRelated(one: Release, other: Release): boolean {
   );
 }
 
-export function othersThan(release: Release, all: readonly Release[]): Release[] {
+function othersThan(release: Release, all: readonly Release[]): Release[] {
   return all.filter(
     ({ metadata }) => metadata.uid !== release.metadata.uid && metadata.deletionTimestamp === undefined,
   );

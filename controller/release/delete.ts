@@ -2,7 +2,7 @@ import { firstLines } from '../../api/text.ts';
 import { FINALIZER, FORCE_FINALIZE, RELEASE_LABEL } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
-import { describe, storeKey } from '../../api/object.ts';
+import { describe, keyString, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { entryKey, Inventory } from '../../apply/inventory.ts';
@@ -14,23 +14,19 @@ import { statusOf } from '../../engine/status/statusOf.ts';
 import { DiscoveryIncomplete } from '../../kube/discovery/discovery.ts';
 import { adviceOnRights, isAccessDenied } from '../../kube/refusal.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import { ApiError, isConflict, isForbidden, unlessGone } from '../../kube/transport/errors.ts';
+import { ApiError, isConflict, isForbidden, unless, unlessGone } from '../../kube/transport/errors.ts';
 import { Halt } from '../base/halt.ts';
-import { releaseFinalizer } from '../base/own.ts';
+import { isTypeEnding, releaseFinalizer } from '../base/own.ts';
 import { ClusterGone, type Clusters } from '../clusters/clusters.ts';
 import { endHooks } from '../hooks/hookJob.ts';
 import { report } from '../run/report.ts';
 import { StoredRelease } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 import { InventoryStore } from '../store/inventory.ts';
-import {
-  deleteObjects,
-  type DeletionRun,
-  type Moves,
-  NO_MOVES,
-  type Obstacle,
-} from '../waves/deleteObjects.ts';
-import { movesToSilent } from './applying/moves.ts';
+import { deleteObjects, obstacleOfWaits } from '../waves/deleteObjects.ts';
+import type { DeletionRun, Obstacle } from '../waves/deleter.ts';
+import type { Verdict } from '../../engine/prune/verdict.ts';
+import { markLeaving, nextQuestionAt, verdictsFor } from './asking/verdicts.ts';
 import { announce } from './outcome/events.ts';
 import { listBeforeApply } from './rendering/listing.ts';
 import { planRender } from './rendering/render.ts';
@@ -76,7 +72,7 @@ export async function removeRelease(
   const reached = reachCluster(clusters, release);
   const { services = home } = reached;
   services.observer.forget(key);
-  const whyKept = await reasonToKeep(release, store);
+  const whyKept = await reasonToKeep(home, release, store);
   const removal = { services, release, store, stored, whyKept, signal };
   const obstacle =
     release.status?.finalizing === true ? undefined : await removeFromCluster(reached, removal);
@@ -102,10 +98,16 @@ export async function removeRelease(
  * Why the objects stay; undefined if they are deleted. For `--cascade=orphan`, Kubernetes adds a finalizer, and removes it when the
  * inventory has lost its owner. So one of the two shows it, whenever the controller looks.
  */
-async function reasonToKeep({ metadata, spec }: Release, store: InventoryStore): Promise<string | undefined> {
+async function reasonToKeep(
+  { home, command }: Services,
+  { metadata, spec }: Release,
+  store: InventoryStore,
+): Promise<string | undefined> {
   if (spec.syncPolicy?.deletionPolicy === 'Orphan') return 'spec.syncPolicy.deletionPolicy is Orphan';
   const isOrphaned = metadata.finalizers?.includes('orphan') === true || (await store.isOrphaned());
-  return isOrphaned ? CASCADE_ORPHAN : undefined;
+  if (isOrphaned) return CASCADE_ORPHAN;
+  const isEnding = command === undefined && (await isTypeEnding(home.client, RESOURCES.Release));
+  return isEnding ? 'the CustomResourceDefinition of Releases is being deleted' : undefined;
 }
 
 function isForced({ metadata }: Release): boolean {
@@ -182,39 +184,54 @@ async function runsDeleteHooks(removal: Removal): Promise<boolean | Obstacle> {
   if (!wantsDeleteHooks(release.spec) || isForced(release)) return false;
   if (await isNamespaceEnding(services, release)) return false;
   if (hasDeleteHooks(release)) return true;
-  const message = await services.neighbours.objection(release, signal);
-  if (message !== undefined) return { message, resume: 'event', isWaiting: true };
-  const awaited = services.heirs.awaitedFrom(release);
-  const entries = (await store.read()).entries();
-  if (entries.some(({ handedOver }) => handedOver === true)) return false;
-  if ((await movesOf(removal, entries)).heirs.size > 0) return false;
+  const inventory = await store.read();
+  const entries = markLeaving(removal, inventory, inventory.entries(), undefined);
+  const verdicts = await verdictsOf(removal, entries);
+  if ([...verdicts.values()].some(({ is }) => is === 'leave')) return false;
+  for (const entry of entries) {
+    const verdict = verdicts.get(keyString(entry));
+    if (verdict?.is === 'wait') inventory.waits(entry, verdict.wait);
+  }
+  if ([...verdicts.values()].some(({ is }) => is === 'wait')) {
+    await store.write(inventory, services.now().getTime());
+    return obstacleOfWaits(removal, inventory) ?? false;
+  }
   const objects = new LiveObjects(services.target, signal);
   const found = await pMap(entries, (entry) => objects.find(entry), {
     concurrency: CONCURRENCY,
   });
   return !found.some(
-    (one) =>
-      one !== undefined &&
-      (isOwnedByAnother(one.live, release) ||
-        isAdoptedInVain(one.live, release) ||
-        awaited.has(one.live.metadata.uid ?? '')),
+    (one) => one !== undefined && (isOwnedByAnother(one.live, release) || isAdoptedInVain(one.live, release)),
   );
 }
 
-async function movesOf(removal: Removal, entries: readonly InventoryEntry[]): Promise<Moves> {
-  if (isForced(removal.release)) return NO_MOVES;
-  const { deletionTimestamp = '' } = removal.release.metadata;
-  return await movesToSilent({ ...removal, redaction: new Redaction() }, entries, deletionTimestamp);
+/** Nothing waits if the deletion has to end now. The Namespace is read only if something would. */
+async function verdictsOf(
+  removal: Removal,
+  entries: readonly InventoryEntry[],
+): Promise<Map<string, Verdict>> {
+  const { services, release } = removal;
+  const mustEnd = async (): Promise<boolean> =>
+    isForced(release) ||
+    services.command !== undefined ||
+    (await isTerminating(services, release).catch(unless(isForbidden))) === true;
+  return await verdictsFor({ ...removal, redaction: new Redaction() }, entries, {
+    current: undefined,
+    mustEnd,
+  });
 }
 
 /**
  * The rights of a ServiceAccount may be gone before its Release if their Namespace is deleted. Objects in that Namespace need no
  * deletion then.
  */
-async function isNamespaceEnding({ actsAs, home, target }: Services, release: Release): Promise<boolean> {
-  const { namespace = '' } = release.metadata;
-  if (actsAs === undefined || target.name !== home.name) return false;
-  const { metadata } = await home.client.get(NAMESPACES, { name: namespace });
+async function isNamespaceEnding(services: Services, release: Release): Promise<boolean> {
+  const { actsAs, home, target } = services;
+  return actsAs !== undefined && target.name === home.name && (await isTerminating(services, release));
+}
+
+async function isTerminating({ home }: Services, release: Release): Promise<boolean> {
+  const { metadata } = await home.client.get(NAMESPACES, { name: release.metadata.namespace ?? '' });
   return metadata.deletionTimestamp !== undefined;
 }
 
@@ -255,7 +272,8 @@ async function removeObjects(
   const inventory = await store.read();
   await restoreInventory(services, release, { store, inventory });
   for (const entry of inventory.entries()) if (entry.namespace === ending) inventory.drop(entryKey(entry));
-  const entries = inventory.entries().filter(({ namespace }) => only === undefined || namespace === only);
+  const due = inventory.entries().filter(({ namespace }) => only === undefined || namespace === only);
+  const entries = markLeaving(removal, inventory, due, undefined);
   try {
     return await deleteObjects(removal, {
       cause: 'Delete',
@@ -263,7 +281,7 @@ async function removeObjects(
       entries,
       waitMs: WAIT_MS,
       goingBack: takenBackBy(release),
-      findMoves: (rest) => movesOf(removal, rest),
+      verdicts: await verdictsOf(removal, entries),
     });
   } finally {
     if (!signal.aborted) await store.write(inventory, services.now().getTime());
@@ -330,10 +348,12 @@ async function textOf({ services, release }: Removal, { message }: Obstacle): Pr
 async function reportObstacle(removal: Removal, obstacle: Obstacle): Promise<Result> {
   const { services, release, stored } = removal;
   const stop = new Halt(await textOf(removal, obstacle), { reason: 'Deleting', resume: obstacle.resume });
-  const status = statusOf(stored.release, { stop }, services.now());
+  const waiting = (await removal.store.read()).waiting();
+  const status = statusOf(stored.release, { stop, waiting }, services.now());
   await stored.write(status);
   if (stored.release !== release) announce(services, release, status);
-  const { resume, dueAt = Infinity } = obstacle;
+  if (stored.release !== release) services.heirs.wakeFor(release);
+  const { resume, dueAt = nextQuestionAt(waiting, services.now().getTime()) ?? Infinity } = obstacle;
   const due = dueAt === Infinity ? {} : { requeueAfterMs: Math.max(0, dueAt - services.now().getTime()) };
   return { retry: resume !== 'event', ...due, release: stored.release };
 }

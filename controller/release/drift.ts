@@ -25,7 +25,7 @@ import type { ReleaseObjects } from '../observer/observer.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
 import { assess, writeInventory, type Observed } from './applying/apply.ts';
-import { unpruned } from './applying/prune.ts';
+import { pruneWaiting, unpruned } from './applying/prune.ts';
 import { markEndedJobs, recordJobs } from './applying/renderJobs.ts';
 import { type Findings, merged, stopped } from './outcome/found.ts';
 import { healthReader, isAssessed } from './health/health.ts';
@@ -58,9 +58,15 @@ export async function checkDrift(rolling: Rolling, decided: Decided): Promise<In
   try {
     if (!isApplied && begun.length === 0 && refusal === undefined) {
       const last = await lastApplied(run, current);
+      const blocked = last && (await pruneWaiting(run, last));
       seen = last === undefined ? {} : await inspect(rolling, last);
-      return { ...decided, ...seen, stop: failure ?? waitsForSync(run.release, renderRef, seen.drift) };
+      return {
+        ...decided,
+        ...seen,
+        stop: failure ?? blocked ?? waitsForSync(run.release, renderRef, seen.drift),
+      };
     }
+    const blocked = isApplied ? await pruneWaiting(run, current) : undefined;
     if (isApplied) {
       const applied = { render: { renderRef, revision }, by: 'Before', plan } as const;
       seen = { ...(await inspect(rolling, current)), applied };
@@ -71,7 +77,8 @@ export async function checkDrift(rolling: Rolling, decided: Decided): Promise<In
     const judged = await decideAgain(rolling, decided, { ...seen, isAuthorised: false, stop: refusal });
     const found = merged(merged(decided, seen), judged);
     if (isApplied ? judged.apply !== 'nothing' : judged.apply === 'lastHealthy') return found;
-    const stop = failure ?? (isApplied ? (hooks.unfinished() ?? waitsForPrune(rolling, seen)) : 'pending');
+    const stop =
+      failure ?? blocked ?? (isApplied ? (hooks.unfinished() ?? waitsForPrune(rolling, seen)) : 'pending');
     return { ...found, stop: stop === 'pending' ? waitsForSync(run.release, renderRef, seen.drift) : stop };
   } catch (error) {
     return { ...decided, ...seen, ...stopped(error, run.signal) };
@@ -116,7 +123,7 @@ async function assessWithoutApply(
 ): Promise<Inspected> {
   const { release, signal } = run;
   const healthOf = isAssessed(release) ? healthReader(run, current) : undefined;
-  const health = assess(current, healthOf, true);
+  const health = assess(run, current, healthOf, true);
   const { waves: before } = release.status ?? {};
   // The stored attempt may be that of another render.
   const progress = before && waveProgress({ waves: before, ...(attempt && { attempt }) });

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
@@ -5,6 +6,7 @@ import { statusOf } from '../../engine/status/statusOf.ts';
 import type { Halt } from '../base/halt.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { namespacesReady } from '../waves/waits.ts';
+import { nextQuestionAt } from './asking/verdicts.ts';
 import { announce } from './outcome/events.ts';
 import { type Found, earliest } from './outcome/found.ts';
 import { redact } from './outcome/redact.ts';
@@ -29,12 +31,24 @@ export async function finish(run: ReleaseRun, read: Release, found: Found): Prom
   services.notifier.sendCommits(stored.release, status.commits);
   if (stored.release !== read) announce(services, read, status, found.stoppedAt);
   const hasFewer = (status.inventory?.entries ?? 0) < (read.status?.inventory?.entries ?? 0);
-  if (hasFewer || status.lastSuccessful?.renderRef !== read.status?.lastSuccessful?.renderRef)
+  const hasOtherWaits = !isDeepStrictEqual(status.unpruned, read.status?.unpruned);
+  if (
+    hasFewer ||
+    hasOtherWaits ||
+    status.lastSuccessful?.renderRef !== read.status?.lastSuccessful?.renderRef
+  )
     services.heirs.wakeFor(read);
   services.metrics.drifted(storeKey(read), found.drifted ?? 0);
   await collectRenders(run, status);
   const trialAt = found.hasPods === undefined ? undefined : probationEnd(status);
-  const requeueAt = earliest(found.requeueAt, dueAt, nextChangeOf(status.allowedDrift), trialAt);
+  const requeueAt = earliest(
+    found.requeueAt,
+    dueAt,
+    nextChangeOf(status.allowedDrift),
+    trialAt,
+    typeof found.health === 'object' ? found.health.settlesAt : undefined,
+    nextQuestionAt(found.waiting ?? [], now.getTime()),
+  );
   return { ...resultOf(read, { ...found, requeueAt }, now.getTime()), release: stored.release };
 }
 

@@ -24,7 +24,7 @@ import type { Result } from './outcome/result.ts';
 import { rollBack } from './rollBack.ts';
 import { failureOf, type Decided, decideFirst, type Rolling } from './health/rollout.ts';
 import { sync } from './sync.ts';
-import { whileUnapplied } from './unapplied.ts';
+import { whileSuspended, whileUnapplied } from './unapplied.ts';
 import { takeOver } from './start/takeOver.ts';
 
 /**
@@ -62,7 +62,7 @@ export async function reconcile(
     return await removeRelease(home, clusters, read, turn.signal);
 
   const { run, request, stop } = await begin(home, clusters, read, turn);
-  if (stop !== undefined) return await finish(run, read, { stop });
+  if (stop !== undefined) return await finish(run, read, { ...(await whileSuspended(run, clusters)), stop });
 
   const { current, ...rendered } = await renderRelease(run, request);
   const done =

@@ -73,6 +73,7 @@ export async function renderRelease(given: ReleaseRun, request: SyncRequest | un
       plan,
       rendered,
       revision,
+      inputs: pin === undefined ? (found.inputs ?? {}) : undefined,
       store,
       inventory: await store.read(),
     });

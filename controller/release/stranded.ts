@@ -116,7 +116,7 @@ async function judge(
   const { release, services } = run;
   const { status = {} } = release;
   const isWhole = isWhollyApplied(release, current);
-  const seen = assess(current, healthReader(run, current), isWhole);
+  const seen = assess(run, current, healthReader(run, current), isWhole);
   const health = rolloutHealth(renderRef, seen.health);
   const ofHooks = isWhole ? version.postSync?.() : 'pending';
   // Workloads look healthy between two crashes, and an emergency edit may be all that keeps them so.

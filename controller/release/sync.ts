@@ -5,7 +5,7 @@ import { hasSyncJobFailed, isOfArgo } from '../../engine/hooks/argoHooks.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { deadlineMsOf, rollsBack } from '../../engine/rollout/rollout.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
-import { isSet } from '../../engine/status/children.ts';
+import { isSet } from '../../engine/plan/deletion.ts';
 import { conditionOf, type Observation, timestamp } from '../../engine/status/conditions.ts';
 import { healthOfRender } from '../../engine/status/renderHealth.ts';
 import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clusterWave.ts';
@@ -124,6 +124,8 @@ async function waitForOthers(
   attempt: Attempt | undefined,
 ): Promise<Observed | undefined> {
   const { spec, status } = run.release;
+  // Going back waits for nobody.
+  if (current.purpose === 'Pin') return undefined;
   const render = newRenderOf(spec, { attempt, inputs, lastSuccessful: status?.lastSuccessful });
   // Before their statuses are read.
   const unchecked = render.since === undefined ? undefined : uncheckedBefore(run);
@@ -227,7 +229,7 @@ async function assessApplied(
   const applied = isAssessed(run.release) ? appliedObjects(run.release, current) : [];
   if (applied.length === 0) return {};
   await compareRender(run, current, applied, jobs);
-  const { healthy, ...health } = assess(current, healthReader(run, current), false);
+  const { healthy, ...health } = assess(run, current, healthReader(run, current), false);
   const isProven = healthy !== undefined && current.postSync?.() === undefined;
   return { ...health, ...(isProven && { healthy }), ...(await writeInventory(run, current)) };
 }

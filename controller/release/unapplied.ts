@@ -1,12 +1,14 @@
 import { storeKey } from '../../api/object.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { claimsTo } from '../../apply/ownership.ts';
+import { omit } from '../../engine/objects/value.ts';
 import { mayHoldData } from '../../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { HAS_CRASHED, inDoubt } from '../../engine/status/renderHealth.ts';
 import { KubeError, unless } from '../../kube/transport/errors.ts';
 import { haltOf } from '../base/haltOf.ts';
+import type { Clusters } from '../clusters/clusters.ts';
 import { WAITS_FOR_OTHERS } from '../observer/heirs.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { assess, writeInventory } from './applying/apply.ts';
@@ -20,7 +22,7 @@ import { appliedObjects } from './rendering/listing.ts';
 import { lastApplied, loadEarlier, type Records, recordsOf } from './rendering/render.ts';
 import { settleStranded } from './stranded.ts';
 
-type Unapplied = Findings<'awaited' | 'health' | 'isOfEarlier' | 'inventory' | 'writeAt'>;
+type Unapplied = Findings<'awaited' | 'health' | 'isOfEarlier' | 'inventory' | 'waiting' | 'writeAt'>;
 
 /**
  * What other Releases have to know about one whose new version waits or is rejected: which objects it wants or gives up, and how healthy
@@ -34,12 +36,7 @@ export async function whileUnapplied(
 ): Promise<Found> {
   const { stop, health, applied } = found;
   if (stop === undefined || stop.stage === 'Cluster' || applied !== undefined) return {};
-  const unlessFailed = (error: unknown): Unapplied => {
-    run.signal.throwIfAborted();
-    const why = run.redaction.apply((error instanceof KubeError ? error : haltOf(error)).message);
-    run.services.log.warn({ release: storeKey(run.release) }, `not all objects can be looked at: ${why}`);
-    return {};
-  };
+  const unlessFailed = (error: unknown): Unapplied => unseen(run, error);
   const { awaited: before = [] } = run.release.status ?? {};
   const isChecked = current === undefined || stop.awaited !== undefined;
   const isKnown = health !== undefined || !isAssessed(run.release);
@@ -56,6 +53,26 @@ export async function whileUnapplied(
       (!isKnown && (await runningHealth(run, current).catch(unlessFailed)))),
     ...(current && WAITS_FOR_OTHERS.has(stop.reason) && (await handOver(run, current))),
   };
+}
+
+/** Others go on while a suspended Release is healthy, so its health has to stay true. */
+export async function whileSuspended(run: ReleaseRun, clusters: Clusters): Promise<Found> {
+  const { release, signal } = run;
+  if (release.spec.suspend !== true || !isAssessed(release) || clusters.isPaused(release)) return {};
+  try {
+    const services = clusters.of(release);
+    await services.rules.ready(release, signal);
+    return omit(await runningHealth({ ...run, services }, undefined), 'inventory', 'waiting');
+  } catch (error) {
+    return { ...unseen(run, error), ...inDoubt(release.status ?? {}, 'its objects cannot be read') };
+  }
+}
+
+function unseen(run: ReleaseRun, error: unknown): Unapplied {
+  run.signal.throwIfAborted();
+  const why = run.redaction.apply((error instanceof KubeError ? error : haltOf(error)).message);
+  run.services.log.warn({ release: storeKey(run.release) }, `not all objects can be looked at: ${why}`);
+  return {};
 }
 
 /** Each object costs a read, so only those with data count, unless a conflict or another owner is known. */
@@ -87,7 +104,7 @@ async function runningHealth(run: ReleaseRun, current: CurrentRender | undefined
   if (running === undefined)
     return inDoubt(status, 'the running version is not stored, or its apply was interrupted');
   await compareRender(run, running, appliedObjects(release, running), jobs);
-  const { health } = assess(running, healthReader(run, running), true);
+  const { health } = assess(run, running, healthReader(run, running), true);
   return { ...(health && { health }), isOfEarlier: true, ...(await writeInventory(run, running)) };
 }
 

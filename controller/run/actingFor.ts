@@ -10,7 +10,7 @@ import type { Services } from './services.ts';
  * @param byDefault ServiceAccount for a Release without `spec.serviceAccountName`
  */
 export function actingFor(
-  { metadata, spec }: Release,
+  { metadata, spec }: Pick<Release, 'metadata'> & { spec: Pick<Release['spec'], 'serviceAccountName'> },
   services: Services,
   byDefault: string | undefined,
 ): Services {

@@ -34,6 +34,8 @@ export interface CurrentRender {
   plan: Plan;
   rendered: PreparedRender;
   revision: string;
+  /** See `status.inputs`. Absent for a stored render. */
+  inputs?: Readonly<Record<string, string>> | undefined;
   store: InventoryStore;
   inventory: Inventory;
   /** A render whose objects are not pruned: its hooks need them, or the plan is only a part of it. If set, objects created for a hook stay too. */

@@ -24,7 +24,8 @@ import type { ChartOutputs } from '../store/outputs.ts';
 import type { Renders } from '../store/renders.ts';
 import type { SetRevisions } from '../store/revisions.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
-import type { Neighbours } from '../observer/neighbours.ts';
+import type { Questions } from '../observer/questions.ts';
+import type { ReleaseSet } from '../../api/set.ts';
 import type { StaleStatuses } from '../observer/staleStatuses.ts';
 import type { Heirs } from '../observer/heirs.ts';
 import type { Notifier } from '../base/notifier.ts';
@@ -57,7 +58,8 @@ export interface Services {
   dependents: Uses;
   stale: StaleStatuses;
   heirs: Heirs;
-  neighbours: Neighbours;
+  questions: Questions;
+  others: Others;
   renderer: Renderer;
   renderTurns: RenderTurns;
   renders: Renders;
@@ -80,6 +82,21 @@ export interface Services {
   lease: string;
   /** Set if the controller only runs for one command. It then adds no finalizer, since nothing would remove it. */
   command?: LocalCommand;
+}
+
+/** See Others.targetOf. */
+export const HOME = '';
+
+/** How a Release reaches those that it asks before it deletes. */
+export interface Others {
+  /** @throws Halt if its cluster is not connected */
+  servicesOf(release: Release): Services;
+  /** Reads from the home cluster as its ServiceAccount. */
+  readerOf(maker: Release | ReleaseSet): KubeClient;
+  /** Equal for Releases on the same cluster; HOME for the one that the controller runs in. */
+  targetOf(release: Release): string;
+  /** Has a set fetch its sources now. */
+  refresh(set: ReleaseSet): void;
 }
 
 /** A command with `--local`. */

@@ -124,6 +124,10 @@ export class Sets {
     this.#sources.pushed(path);
   }
 
+  refresh(set: ReleaseSet): void {
+    this.#sources.refresh(storeKey(set));
+  }
+
   /** The stored revisions that the Fleet of a set uses. */
   async revisionsFor(fleet: Fleet): Promise<{ revisions: Revisions; stored: readonly string[] } | undefined> {
     const set = this.#sets.get(storeKey({ ...fleet.metadata, name: fleet.spec.members.releaseSet ?? '' }));

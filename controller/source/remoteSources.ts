@@ -47,6 +47,9 @@ export interface RemoteResult {
 /** A Release can read several sources, each under a name of its own: its key, a space, and the part. */
 const releaseOf = (reader: string): string => reader.split(' ')[0] ?? '';
 
+/** Begins the name of a reader that reads once, and is never woken. */
+export const NOT_A_RELEASE = '?';
+
 /** The Release that asked for a new revision is applied before all others that use the source. */
 const HEAD_START_MS = 1_000;
 /** Downloaded files that are kept (bytes). */
@@ -116,7 +119,10 @@ export class RemoteSources {
   #root: Promise<string> | undefined;
 
   constructor(options: RemoteSourcesOptions) {
-    this.#options = { ...options, wake: (reader) => options.wake(releaseOf(reader)) };
+    this.#options = {
+      ...options,
+      wake: (reader) => (reader.startsWith(NOT_A_RELEASE) ? undefined : options.wake(releaseOf(reader))),
+    };
   }
 
   /**
@@ -166,6 +172,13 @@ export class RemoteSources {
   pushed(path: string): void {
     for (const known of this.#known.values())
       if (!known.push.isDue && hasPath(known.remote.label, path)) void this.#afterPush(known);
+  }
+
+  /** The same for the sources of one Release or set. */
+  refresh(release: string): void {
+    for (const known of this.#known.values())
+      if (!known.push.isDue && [...known.releases.keys()].some((reader) => releaseOf(reader) === release))
+        void this.#afterPush(known);
   }
 
   async #afterPush(known: Known): Promise<void> {

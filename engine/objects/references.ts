@@ -3,6 +3,9 @@ import { isMap } from './value.ts';
 /** The fields of a pod that name other objects: their kind, and the field below that has the name, if any. */
 const REFERENCES: Readonly<Record<string, readonly [kind: string, ...path: string[]]>> = {
   serviceAccountName: ['ServiceAccount'],
+  serviceAccount: ['ServiceAccount'],
+  nodePublishSecretRef: ['Secret', 'name'],
+  azureFile: ['Secret', 'secretName'],
   priorityClassName: ['PriorityClass'],
   configMap: ['ConfigMap', 'name'],
   configMapRef: ['ConfigMap', 'name'],

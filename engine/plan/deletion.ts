@@ -133,7 +133,11 @@ export function isRelease({ group, kind }: ObjectKey): boolean {
   return group === RESOURCES.Release.group && kind === 'Release';
 }
 
-function isDefinition({ group, kind }: ObjectKey): boolean {
+export function isSet({ group, kind }: ObjectKey): boolean {
+  return group === RESOURCES.ReleaseSet.group && kind === 'ReleaseSet';
+}
+
+export function isDefinition({ group, kind }: ObjectKey): boolean {
   return group === 'apiextensions.k8s.io' && kind === 'CustomResourceDefinition';
 }
 

@@ -1,7 +1,15 @@
 import { GROUP } from '../../api/group.ts';
-import { describe, groupKindOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import {
+  describe,
+  groupKindOf,
+  keyOf,
+  keyString,
+  type KubeObject,
+  type ObjectKey,
+} from '../../api/object.ts';
 import { referencesIn } from '../objects/references.ts';
-import { listAt } from '../objects/podSpec.ts';
+import { isBuiltInGroup } from '../objects/builtIn.ts';
+import { hasContainers, listAt } from '../objects/podSpec.ts';
 import { textAt } from '../objects/pointer.ts';
 import { isOfSet } from '../revisions/revision.ts';
 
@@ -41,23 +49,43 @@ export function reasonToStay(live: KubeObject, { keptUids, manifests }: Staying)
     ({ uid, controller }) => keptUids.has(uid) && (!isSecret || controller === true),
   );
   if (owner !== undefined) return `${owner.kind} ${owner.name} has taken it over`;
-  const user = userOf(key, manifests);
-  return user && `${describe(keyOf(user))} still mounts it`;
+  const set = isClaim(key) ? setWithTemplateFor(key, manifests) : undefined;
+  return set && `${describe(keyOf(set))} still mounts it`;
 }
 
-/** The first manifest that mounts a claim; undefined for other kinds. */
+/** The first manifest that names a Secret, ConfigMap, ServiceAccount or claim; undefined for other kinds. */
 export function userOf(key: ObjectKey, manifests: readonly KubeObject[]): KubeObject | undefined {
-  if (!isClaim(key)) return undefined;
-  const users = usersIn.getOrInsertComputed(manifests, () => {
-    const some = manifests.filter((one) => claimsIn(one).length + templatesOf(one).length > 0);
-    return Map.groupBy(some, ({ metadata }) => metadata.namespace);
-  });
-  return users
-    .get(key.namespace)
-    ?.find((one) => claimsIn(one).includes(key.name) || hasTemplateFor(one, key.name));
+  if (key.group !== '') return undefined;
+  const users = usersIn.getOrInsertComputed(
+    manifests,
+    () => new Map(manifests.toReversed().flatMap((one) => namedBy(one).map((id) => [id, one]))),
+  );
+  return users.get(keyString(key)) ?? (isClaim(key) ? setWithTemplateFor(key, manifests) : undefined);
 }
 
-const usersIn = new WeakMap<object, Map<string | undefined, KubeObject[]>>();
+/** A custom resource counts by the field names of a pod. The spec of a Release or set can have those of other workloads. */
+function namedBy(object: KubeObject): string[] {
+  const { group, kind, namespace } = keyOf(object);
+  if (isBuiltInGroup(group) && !hasContainers(group, kind) && kind !== 'ServiceAccount')
+    return claimsIn(object).map((name) => keyString({ ...CLAIM, namespace, name }));
+  const { spec, imagePullSecrets } = object;
+  return referencesIn({ spec, imagePullSecrets }).map(([named, name]) =>
+    keyString({ group: '', kind: named, namespace, name }),
+  );
+}
+
+function setWithTemplateFor(
+  { namespace, name }: ObjectKey,
+  manifests: readonly KubeObject[],
+): KubeObject | undefined {
+  const sets = withTemplates.getOrInsertComputed(manifests, () =>
+    manifests.filter((one) => templatesOf(one).length > 0),
+  );
+  return sets.find((one) => one.metadata.namespace === namespace && hasTemplateFor(one, name));
+}
+
+const usersIn = new WeakMap<object, Map<string, KubeObject>>();
+const withTemplates = new WeakMap<object, KubeObject[]>();
 const mounted = new WeakMap<KubeObject, string[]>();
 const templatesOf = (set: KubeObject): readonly unknown[] => listAt(set, ['spec', 'volumeClaimTemplates']);
 

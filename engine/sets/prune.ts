@@ -1,9 +1,12 @@
 import { createHash } from 'node:crypto';
 import { APPROVE_PRUNE, PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
-import { DEFAULTS } from '../../api/limits.ts';
+import { DEFAULTS, PRUNE_WAIT_MS } from '../../api/limits.ts';
+import { keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { allowed } from '../fleet/evidence/budget.ts';
+import { asNeighbor } from '../prune/neighbors.ts';
+import { mayGoNow } from '../prune/verdict.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { homeOf, isOtherApplication } from './siblings.ts';
 import { closureAt } from '../time/windows.ts';
@@ -76,7 +79,18 @@ export function decidePrune(
   const heirs = due.map((orphan) =>
     byHome.get(homeOf(orphan, spec.fleet))?.find((one) => isOtherApplication(one, orphan)),
   );
-  const going = due.filter((_, at) => heirs[at] === undefined);
+  const going = due.filter((orphan, at) => {
+    const silent = [heirs[at] ?? []]
+      .flat()
+      .map((one) => ({ ...asNeighbor(one, orphan), why: 'its turn has not come' }));
+    const situation = {
+      release: { metadata: { name: metadata.name }, spec: {} },
+      manifests: [],
+      limitMs: PRUNE_WAIT_MS,
+      now: now.getTime(),
+    };
+    return mayGoNow(keyOf(orphan), { ...situation, answersFor: () => ({ silent }) }).is === 'go';
+  });
   if (going.length < due.length) kept.heldBy = [...new Set(heirs.flatMap((one) => one?.metadata.name ?? []))];
   const recorded = new Set(prunes.flatMap(({ uids }) => uids));
   const deletions = going.filter((one) => recorded.has(idOf(one)));
@@ -96,6 +110,11 @@ export function decidePrune(
     status: { prunes: [...prunes, { at: timestamp(now), uids }] },
     requeueAt: now.getTime(),
   };
+}
+
+/** Whether the set, and not a user, has deleted a member. */
+export function hasPruned({ status }: ReleaseSet, member: Release): boolean {
+  return status?.prunes?.some(({ uids }) => uids.includes(idOf(member))) === true;
 }
 
 /** Only the status says that a paused Cluster suspends a Release. */

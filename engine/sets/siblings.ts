@@ -2,12 +2,11 @@ import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { applicationOf, digestOf, type Revision } from '../revisions/revision.ts';
+import { applicationOf, digestOf } from '../revisions/revision.ts';
 
 // One commit can move objects between Releases of a set, which get it at different times (docs/reference/sets.md, "Moving objects").
 
-/** Releases that are rendered ahead for one prune. */
-export const MAX_SIBLINGS = 20;
+const MAX_TWINS = 20;
 
 /** Objects only move within one account on one cluster. */
 export function homeOf({ metadata, spec }: Release, fleet: ReleaseSet['spec']['fleet']): string {
@@ -38,28 +37,8 @@ export function isOtherApplication(one: Release, other: Release): boolean {
   return one.spec.source.inline !== undefined || applicationOf(one) !== applicationOf(other);
 }
 
-interface Family {
-  set: ReleaseSet;
-  revision: Revision;
-  liveOf: (name: string) => Release | undefined;
-}
-
-const byHomes = new WeakMap<Revision, Map<string, Release[]>>();
-
-/** The Releases that may take objects of a member when their turn comes, as they will be then. New ones come first. */
-export function siblingsOf(member: Release, { set: { spec }, revision, liveOf }: Family): Release[] {
-  const byHome = byHomes.getOrInsertComputed(revision, () =>
-    Map.groupBy(revision.releases.values(), (one) => homeOf(one, spec.fleet)),
-  );
-  const near = (byHome.get(homeOf(member, spec.fleet)) ?? []).filter((one) => {
-    const live = liveOf(one.metadata.name);
-    return (
-      one.metadata.name !== member.metadata.name && (live?.spec.suspend === true || !hasClaimed(live, one))
-    );
-  });
-  const isNew = ({ metadata }: Release): boolean => liveOf(metadata.name) === undefined;
-  const existing = near.filter(
-    (one) => !isNew(one) && (near.length <= MAX_SIBLINGS || isOtherApplication(one, member)),
-  );
-  return [...near.filter(isNew), ...existing];
+/** Without the other instances of the same application if there are many: each of thousands cannot render all the others. */
+export function withoutTwins(member: Release, others: readonly Release[]): Release[] {
+  const different = others.filter((one) => applicationOf(one) !== applicationOf(member));
+  return others.length - different.length > MAX_TWINS ? different : [...others];
 }

@@ -6,6 +6,7 @@ import type {
   Stranded,
   WaveProgress,
 } from '../../api/release.ts';
+import type { InventoryEntry } from '../../api/inventory.ts';
 import type { HookRecord } from '../hooks/sync.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Rollout } from '../rollout/rollout.ts';
@@ -67,6 +68,8 @@ export interface Progress {
   waves?: readonly WaveProgress[] | undefined;
   jobs?: readonly JobRecord[];
   inventory?: { entries: number; shards: number };
+  /** The entries of the inventory that wait to be deleted. */
+  waiting?: readonly InventoryEntry[];
   applied?: AppliedRender;
   inFleet?: ReleaseStatus['inFleet'] | undefined;
   /** Whether the render before the applied one could be applied again. */

@@ -11,6 +11,7 @@ import { ignoredGates } from '../waves/waits.ts';
 import { waitsForHealth } from '../hooks/sync.ts';
 import { isOver, summaryOf } from '../summary/standing.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
+import { unprunedLines } from './unpruned.ts';
 import { conditionOf, driftIn, type Observation, withCondition } from './conditions.ts';
 import type { Progress } from './progress.ts';
 import { newTypesNote } from './chartStatus.ts';
@@ -27,14 +28,16 @@ const HAS_DRIFTED = 'Objects have drifted, which a sync request corrects.';
 export function conditionsOf(release: Release, progress: Progress, now: string): Condition[] {
   const context = { now, generation: release.metadata.generation ?? 0 };
   const isTested = rollsBack(release.spec.failurePolicy?.rollback) && progress.applied?.by !== 'Rollback';
+  const unpruned = unprunedLines(release).join('\n');
   const before = (release.status?.conditions ?? []).filter(
-    ({ type }) => isTested || type !== 'RollbackReady',
+    ({ type }) => (isTested || type !== 'RollbackReady') && (unpruned !== '' || type !== 'Pruned'),
   );
   const observed: readonly (readonly [ConditionType, Observation | undefined])[] = [
     ['Applied', appliedObservation(release, progress)],
     ['Healthy', healthyObservation(release, progress)],
     ['RolloutSucceeded', rolloutObservation(progress)],
     ['RollbackReady', isTested ? progress.rollbackReady : undefined],
+    ['Pruned', unpruned === '' ? undefined : { status: 'False', reason: 'PruneWaiting', message: unpruned }],
   ];
   const isOfEarlier = (type: ConditionType, { status }: Observation): boolean =>
     type === 'Healthy'

@@ -18,6 +18,8 @@ export interface RenderHealth extends HealthSummary {
   unhealthy: string;
   /** Set if a workload is paused. */
   isPaused?: true;
+  /** When `stableFor` ends, if nothing else is missing; in milliseconds since the epoch. */
+  settlesAt?: number;
   message: string;
 }
 

@@ -11,6 +11,7 @@ import type {
 } from '../../api/release.ts';
 import type { HookRecord } from '../hooks/sync.ts';
 import { defined } from '../objects/value.ts';
+import { unprunedOf } from './unpruned.ts';
 import { isDiscredited, probationOf } from '../rollout/probation.ts';
 import { rendersToKeep } from '../rollout/renders.ts';
 import type { Rollout } from '../rollout/rollout.ts';
@@ -59,6 +60,8 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     inFleet: 'inFleet' in progress ? progress.inFleet : before.inFleet,
     awaited: awaitedOf(before, progress),
     bringsReleases: progress.bringsReleases ?? (hasSeenObjects(progress) ? undefined : before.bringsReleases),
+    replaced: replacedOf(before, progress, now),
+    unpruned: progress.waiting === undefined ? before.unpruned : unprunedOf(progress.waiting),
     sync: requests.sync,
     inventory,
     ...(progress.hooks === undefined ? {} : hooksOf(progress.hooks)),
@@ -82,6 +85,19 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     ...wavesOf(status, progress, { isApplied, active: requests.active, now }),
   });
   return withSuperseded(whole, progress.chart?.render.input);
+}
+
+/** Renders that were never applied whole belong to one change. */
+function replacedOf(
+  { replaced, lastAttempted, lastSuccessful }: ReleaseStatus,
+  { render }: Progress,
+  at: string,
+): ReleaseStatus['replaced'] {
+  if (render === undefined || lastSuccessful === undefined || render.renderRef === lastAttempted?.renderRef)
+    return replaced;
+  if (lastAttempted?.renderRef !== lastSuccessful.renderRef)
+    return replaced ?? { revision: lastSuccessful.revision, at };
+  return { revision: lastAttempted.revision ?? lastSuccessful.revision, at };
 }
 
 function provenOf(before: ReleaseStatus, { healthy, render }: Progress): RenderId | undefined {

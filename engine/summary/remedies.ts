@@ -21,6 +21,7 @@ export interface Patient {
   /** Its Cluster, unless the Release is suspended itself. */
   cluster?: string | undefined;
   failedJob?: JobRecord | undefined;
+  hasWaitingObjects?: boolean;
 }
 
 const NO_RIGHTS = /cannot be read: (?:.* cannot (?:get|list) resource |.*ServiceAccount \S+ does not exist)/;
@@ -34,6 +35,7 @@ export function patientOf(release: Release): Patient {
     name: metadata.name,
     hooks: status?.hooks,
     goesBackBy,
+    hasWaitingObjects: status?.unpruned !== undefined,
     failedJob: goesBackBy === undefined ? failedJobOf(release) : undefined,
     cluster: spec.suspend === true ? undefined : spec.clusterRef?.name,
     needsRequest:
@@ -137,7 +139,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   WaitingForClusterWave: ({ namespace }) => [
     'To see what the Releases listed above are waiting for:',
     `kubectl convoy cluster waves -n ${namespace}`,
-    'This Release continues by itself when they pass. Resume one that is suspended.',
+    'This Release continues by itself when they pass. Resume one that is suspended at another revision.',
   ],
   WaitingForDependency: () => [
     'Check the last Release of each chain listed above. If it is missing, rolled back, pinned or suspended, somebody has to act there.',
@@ -203,7 +205,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'Roles, quotas, and objects outside of this namespace need more rights, such as `--grant cluster-admin`.',
     ...syncAgain(release, 'Convoy retries at the next change or interval. To retry now:'),
   ],
-  Deleting: ({ name, namespace, hooks }) =>
+  Deleting: ({ name, namespace, hooks, hasWaitingObjects = false }) =>
     hasFailedDeleteHook(hooks)
       ? [
           'A delete hook of the chart has failed. Fix the cause, and run it again:',
@@ -212,7 +214,9 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
         ]
       : [
           'The Release is deleted automatically when the objects listed above are gone.',
-          'A finalizer is removed by the controller that owns it. Check that this controller is running.',
+          hasWaitingObjects
+            ? 'When their wait ends, data and unconfirmed objects stay on the cluster, and the others are deleted.'
+            : 'A finalizer is removed by the controller that owns it. Check that this controller is running.',
         ],
   SourceFailed: (release) =>
     release.lacksSourceRights === true

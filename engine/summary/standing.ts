@@ -198,7 +198,11 @@ function notHealthy(release: Release): string {
 
 function objectsIn({ status = {} }: Release): number {
   const { healthy = 0, progressing = 0, degraded = 0, unknown = 0 } = status.health ?? {};
-  const entries = status.inventory?.entries ?? healthy + progressing + degraded + unknown;
+  const { inventory, unpruned } = status;
+  const entries =
+    inventory === undefined
+      ? healthy + progressing + degraded + unknown
+      : inventory.entries - (unpruned?.count ?? 0);
   // The inventory also has what is not pruned yet.
   const applied = (status.waves ?? []).reduce((sum, { resources }) => sum + resources, 0);
   return applied === healthy + progressing + degraded + unknown && applied > 0 ? applied : entries;

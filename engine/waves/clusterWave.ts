@@ -160,7 +160,9 @@ function isTrue(release: Release, type: ConditionType): boolean {
   // After an unexpected error, the other conditions are from before it.
   if (conditionOf(release, 'Ready')?.reason === UNEXPECTED_ERROR) return false;
   const condition = conditionOf(release, type);
-  return condition?.status === 'True' && isCurrent(release, condition);
+  // Suspending raises the generation, and leaves what runs as it is.
+  const isSuspended = release.spec.suspend === true && whyNot(release) === 'Suspended';
+  return condition?.status === 'True' && (isSuspended || isCurrent(release, condition));
 }
 
 /**
@@ -217,7 +219,7 @@ export function judgeClusterWave(
     return [
       {
         ...other,
-        why: 'it does not run the new version of a common input',
+        why: `${other.why === 'Suspended' ? 'it is suspended, and' : 'it'} does not run the new version of a common input`,
         changedAt: Math.max(other.changedAt, place.since ?? 0),
       },
     ];

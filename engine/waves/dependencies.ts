@@ -107,6 +107,7 @@ function whyNot(
     return standing.why || 'not ready';
   if (isRolledBack(other)) return 'it was rolled back';
   if (!lagsBehind(inputStandingOf(other), inputs)) return undefined;
+  if (other.spec.suspend === true) return 'it is suspended at another revision';
   return other.spec.pin === undefined
     ? 'it does not run the same revision'
     : 'it is pinned to another revision';

@@ -45,18 +45,18 @@ export interface InputStanding {
   isRunning: boolean;
 }
 
-/** Whether a Release takes new versions of its inputs by itself. */
-export function followsInputs({ pin, suspend, syncPolicy }: ReleaseSpec): boolean {
-  return pin === undefined && suspend !== true && syncPolicy?.mode !== 'Manual';
+/** Whether a Release takes new versions of its inputs by itself, at the latest when it is resumed. */
+export function followsInputs({ pin, syncPolicy }: ReleaseSpec): boolean {
+  return pin === undefined && syncPolicy?.mode !== 'Manual';
 }
 
 /** A pinned Release reads no input, so only the revision of its source is known: that of the pinned render. */
 export function inputStandingOf({ spec, status = {} }: Release): InputStanding | undefined {
   const { inputs, lastAttempted, lastSuccessful } = status;
-  const versions =
-    spec.pin === undefined
-      ? inputs
-      : sourceInputs(spec, { own: { revision: lastSuccessful?.revision ?? '' } });
+  const applied = (): Inputs => sourceInputs(spec, { own: { revision: lastSuccessful?.revision ?? '' } });
+  // The spec of a suspended one may name a source that it has never read.
+  const read = spec.suspend === true ? { ...applied(), ...inputs } : inputs;
+  const versions = spec.pin === undefined ? read : applied();
   const isRunning = lastAttempted?.renderRef === lastSuccessful?.renderRef;
   return versions && { versions: comparable(spec, versions), isRunning };
 }

@@ -119,6 +119,7 @@ spec:
                           - Healthy
                           - RolloutSucceeded
                           - RollbackReady
+                          - Pruned
                           - Converged
                         description: The type of the condition.
                       status:

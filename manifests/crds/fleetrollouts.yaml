@@ -183,6 +183,7 @@ spec:
                           - Healthy
                           - RolloutSucceeded
                           - RollbackReady
+                          - Pruned
                           - Converged
                         description: The type of the condition.
                       status:

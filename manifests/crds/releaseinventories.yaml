@@ -150,7 +150,58 @@ spec:
                         description: If true, the object existed before the Release applied it, so a rollback does not delete it. Such a Namespace is never deleted.
                       handedOver:
                         type: boolean
-                        description: If true, another Release may adopt the object, and this one never deletes it.
+                        description: If true, another Release may adopt the object.
+                      leaving:
+                        type: object
+                        required:
+                          - at
+                        properties:
+                          at:
+                            type: string
+                            description: When the change began that removed it.
+                            format: date-time
+                            maxLength: 64
+                          after:
+                            type: string
+                            description: The last revision that had the object.
+                            maxLength: 1024
+                          by:
+                            type: string
+                            description: The first applied revision without it.
+                            maxLength: 1024
+                          goesBack:
+                            type: boolean
+                            description: If true, a rollback or a pin has removed it.
+                          wait:
+                            type: object
+                            required:
+                              - for
+                              - why
+                            properties:
+                              for:
+                                type: string
+                                enum:
+                                  - Answer
+                                  - Handover
+                                  - Confirmation
+                                  - Workload
+                                  - Object
+                                description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, or another Object that waits."
+                              why:
+                                type: string
+                                description: The reason, for people.
+                                maxLength: 2048
+                              until:
+                                type: string
+                                description: When the wait ends by itself. If absent, it has no limit.
+                                format: date-time
+                                maxLength: 64
+                              heir:
+                                type: string
+                                description: UID of the Release that wants the object.
+                                maxLength: 128
+                            description: Why the object is not deleted yet.
+                        description: Set once the object has left the render.
                       unproven:
                         type: boolean
                         description: If true, the object existed before, and no earlier render with it was healthy. Unless its own render is, a prune leaves its data.

@@ -1869,6 +1869,15 @@ spec:
                         orphaned:
                           type: boolean
                           description: "If true, they are deleted; if false, they remain on the cluster and Convoy no longer manages them. Default: false."
+                        confirm:
+                          type: array
+                          items:
+                            type: string
+                            description: A kind such as PersistentVolumeClaim, or with its group, such as Cluster.postgresql.cnpg.io.
+                            maxLength: 317
+                          description: Kinds whose objects are deleted only after `kubectl convoy release prune`, also when the Release is deleted.
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
                         after:
                           type: string
                           enum:
@@ -2246,6 +2255,7 @@ spec:
                           - Healthy
                           - RolloutSucceeded
                           - RollbackReady
+                          - Pruned
                           - Converged
                         description: The type of the condition.
                       status:
@@ -2911,6 +2921,70 @@ spec:
                 bringsReleases:
                   type: boolean
                   description: If true, its render has Releases or sets that are not applied yet.
+                replaced:
+                  type: object
+                  required:
+                    - revision
+                    - at
+                  properties:
+                    revision:
+                      type: string
+                      description: The last revision that gave the render before.
+                      maxLength: 1024
+                    at:
+                      type: string
+                      description: When the change was first seen.
+                      format: date-time
+                      maxLength: 64
+                  description: The last change of the render. A prune finds by it which other Releases the same commits have touched.
+                unpruned:
+                  type: object
+                  required:
+                    - count
+                    - objects
+                  properties:
+                    count:
+                      type: integer
+                      description: How many there are.
+                      format: int64
+                      minimum: 0
+                      maximum: 9007199254740991
+                    objects:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - object
+                          - for
+                          - why
+                        properties:
+                          object:
+                            type: string
+                            description: Its kind, namespace and name.
+                            maxLength: 1024
+                          for:
+                            type: string
+                            enum:
+                              - Answer
+                              - Handover
+                              - Confirmation
+                              - Workload
+                              - Object
+                            description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, or another Object that waits."
+                          why:
+                            type: string
+                            description: The reason, for people.
+                            maxLength: 2048
+                          until:
+                            type: string
+                            description: When the wait ends by itself. If absent, it has no limit.
+                            format: date-time
+                            maxLength: 64
+                        description: One object.
+                      description: The first of them.
+                      maxItems: 20
+                      x-kubernetes-list-type: atomic
+                  description: Objects that have left the render, and wait to be deleted or handed over.
                 awaited:
                   type: array
                   items:

@@ -909,6 +909,7 @@ spec:
                           - Healthy
                           - RolloutSucceeded
                           - RollbackReady
+                          - Pruned
                           - Converged
                         description: The type of the condition.
                       status:

@@ -53,9 +53,9 @@ const ACTIONS: Readonly<Record<DiffAction, ActionText>> = {
     counted: 'would be deleted',
   },
   leave: {
-    says: 'would stay on the cluster, but Convoy would no longer manage it: it is no longer in the source',
+    says: 'would stay on the cluster, although it is no longer in the source',
     tone: 'warn',
-    counted: 'would no longer be managed',
+    counted: 'would stay',
   },
   refused: { says: 'would be rejected', tone: 'bad', counted: 'would be rejected' },
   unknown: { says: 'could not be checked', tone: 'bad', counted: 'could not be checked' },

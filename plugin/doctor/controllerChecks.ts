@@ -1,3 +1,4 @@
+import { endingTypes } from '../install/endingTypes.ts';
 import { count } from '../../api/text.ts';
 import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { programState } from '../../engine/installation/programState.ts';
@@ -21,6 +22,8 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
 
   'definitions of the API': ({ wanted, crds, unread }) => {
     if (unread.includes('CustomResourceDefinition')) return [];
+    const ending = endingTypes([...crds.values()]);
+    if (ending !== undefined) return error(ending.what, ending.hints, ending.why);
     const missing = wanted.crds.filter(
       ({ metadata }) => !crds.has(`CustomResourceDefinition ${metadata.name}`),
     );

@@ -40,6 +40,7 @@ import { Steps } from './steps.ts';
 import { checkWebhook, isTrusted } from './webhookCheck.ts';
 import { findPrograms, upgradePrograms, withOwnFlags } from './deployments.ts';
 import { requireNamespaces } from './namespaces.ts';
+import { refuseEndingTypes } from './endingTypes.ts';
 import { requireNodes } from './nodes.ts';
 import { ensurePushSecret } from './pushSecret.ts';
 import { register } from './registration.ts';
@@ -198,6 +199,7 @@ async function bring(change: Change, onFirstWrite: () => void): Promise<void> {
   }
   await requireNodes(client, settings.architectures ?? ARCHITECTURES);
   const shipped = installation(shippedManifests(), settings);
+  await refuseEndingTypes(client, shipped.crds);
   const given = flags.controllerArgs;
   const running = before && { before, found: await findPrograms(client, shipped.programs, options) };
   const programs = withOwnFlags(shipped.programs, { ...running, given });

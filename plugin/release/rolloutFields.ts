@@ -7,12 +7,13 @@ import { field, type Page } from '../page/page.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, ago, shortDigest } from '../../client/text/text.ts';
+import { unprunedLines } from '../../engine/status/unpruned.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { conditionOf, timestamp } from '../../engine/status/conditions.ts';
 import { judgesStranded } from '../../engine/status/stranded.ts';
 import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
 
-/** Page fields for the suspension, the pin, the emergency edits and the rollout of a Release, as far as it has them. */
+/** Page fields for the suspension, the pin, the emergency edits, the rollout and the prune of a Release, as far as it has them. */
 export function rolloutFields(release: Release, page: Page): string[] {
   const { spec, status = {} } = release;
   return [
@@ -20,6 +21,10 @@ export function rolloutFields(release: Release, page: Page): string[] {
     ...field(page, 'Pinned', spec.pin && pinText(release, page.now), 'warn'),
     ...(status.allowedDrift ?? []).flatMap((one) => field(page, 'Edited', editedText(one, page.now), 'warn')),
     ...field(page, 'Rollout', status.rollout && rolloutText(release, status.rollout, page.now)),
+    // Ready has the same lines during a deletion.
+    ...(release.metadata.deletionTimestamp === undefined ? unprunedLines(release) : []).flatMap(
+      (line, index) => field(page, index === 0 ? 'Prune' : '', line, 'warn'),
+    ),
   ];
 }
 

@@ -40,6 +40,7 @@ export function whyData(report: WhyReport): Record<string, unknown> {
     },
     ...(gate === undefined ? {} : { gate: gateData(gate) }),
     ...(hooks.length === 0 ? {} : { hooks }),
+    ...(release.status?.unpruned && { unpruned: release.status.unpruned }),
     objects: objects.map(objectData),
     remedies: remediesOf(report),
   };

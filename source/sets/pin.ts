@@ -31,8 +31,8 @@ export async function pinned(
   { fetch, survey, origin: ofSpec = 'template' }: Pinning,
 ): Promise<Latest> {
   const commits = new Map<Fetched, Asked>();
-  const pin = async (source: Source | undefined, reads: Reads): Promise<Pin | undefined> => {
-    if (source === undefined || !isMoving(source)) return undefined;
+  const pin = async ({ source, reads }: { source: Source; reads: Reads }): Promise<Pin | undefined> => {
+    if (!isMoving(source)) return undefined;
     const fetched = await fetch(source);
     const found = pinOf(source, fetched.revision);
     if (source.git === undefined) return found;
@@ -42,13 +42,8 @@ export async function pinned(
   };
   const all = [];
   for (const one of generated) {
-    const { source, content = {} } = one.release.spec;
-    const { valuesSource, valuesFiles = [] } = content.helm ?? {};
-    const own = await pin(source, {
-      content: placeIn(content),
-      valuesFiles: valuesSource === undefined ? valuesFiles : [],
-    });
-    all.push({ ...one, own, values: await pin(valuesSource, { valuesFiles }) });
+    const [own, values] = readsOf(one.release);
+    all.push({ ...one, own: own && (await pin(own)), values: values && (await pin(values)) });
   }
   for (const [fetched, asked] of commits) {
     const contents = [...asked.values()];
@@ -67,6 +62,16 @@ export async function pinned(
     origins.set(release.metadata.name, [...images, ...pins.map(({ origin }) => origin)].join('+') || ofSpec);
   }
   return { releases, origins };
+}
+
+/** What a Release reads of its source, and then of `helm.valuesSource`. */
+export function readsOf({ spec: { source, content = {} } }: Release): { source: Source; reads: Reads }[] {
+  const { valuesSource, valuesFiles = [] } = content.helm ?? {};
+  const own = {
+    source,
+    reads: { content: placeIn(content), valuesFiles: valuesSource === undefined ? valuesFiles : [] },
+  };
+  return valuesSource === undefined ? [own] : [own, { source: valuesSource, reads: { valuesFiles } }];
 }
 
 function placeIn(content: NonNullable<Release['spec']['content']>): NonNullable<Reads['content']> {

@@ -10,6 +10,7 @@ import { MAX_PATTERNS, withoutBraces } from '../../engine/source/pathPatterns.ts
 import { withFoldersAbove } from '../../engine/source/paths.ts';
 import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { type SourceTree, treeOf } from '../read/tree.ts';
+import { objectsNamedIn } from './named.ts';
 import { digestOfReads, type Reads, typeAt } from './reads.ts';
 
 interface Patterns {
@@ -22,6 +23,7 @@ export type Question =
   | { type: string }
   | { folders: Patterns }
   | { files: Patterns }
+  | { named: Reads }
   | { reads: readonly Reads[] };
 
 export interface Elements {
@@ -33,7 +35,7 @@ export interface Elements {
 /** For `reads`, an empty digest means that it is not known which files are read. */
 export type AnswerTo<Q> = Q extends { type: string }
   ? KnownType
-  : Q extends { reads: unknown }
+  : Q extends { reads: unknown } | { named: unknown }
     ? string[]
     : Elements;
 
@@ -51,6 +53,7 @@ export async function answerTo<Q extends Question>(tree: SourceTree, question: Q
 
 async function anyAnswerTo(tree: SourceTree, question: Question): Promise<AnswerTo<Question>> {
   if ('type' in question) return typeAt(tree, question.type);
+  if ('named' in question) return await objectsNamedIn(tree, question.named);
   if ('reads' in question) {
     const digests: string[] = [];
     for (const reads of question.reads) digests.push(await digestOfReads(tree, reads).catch(unknownReads));

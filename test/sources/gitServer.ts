@@ -17,6 +17,8 @@ export interface GitServerOptions {
   address?: string;
   /** `v0` is the protocol before 2018, and `dumb` only serves files. */
   protocol?: 'v0' | 'dumb';
+  /** For benchmarks, which run outside of a test. */
+  atEnd?: (stop: () => Promise<void>) => void;
   /** Further options of TLS. */
   tls?: ServerOptions;
 }
@@ -33,7 +35,7 @@ export class GitServer {
 
   static async start(
     root: string,
-    { ca, login, address = PROXIED_HOST, protocol, tls }: GitServerOptions,
+    { ca, login, address = PROXIED_HOST, protocol, tls, atEnd = onTestFinished }: GitServerOptions,
   ): Promise<GitServer> {
     const server = createServer({ ...(await ca.issueServer(['localhost'], ['127.0.0.1', address])), ...tls });
     const started = new GitServer(server);
@@ -50,7 +52,7 @@ export class GitServer {
     });
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
-    onTestFinished(() => started.stop());
+    atEnd(() => started.stop());
     return started;
   }
 

@@ -30,6 +30,11 @@ export class Repository {
   static async create(...options: readonly string[]): Promise<Repository> {
     const root = await mkdtemp(join(tmpdir(), 'convoy-git-'));
     onTestFinished(() => rm(root, { recursive: true, force: true }));
+    return await Repository.createIn(root, ...options);
+  }
+
+  /** The caller removes the folder. */
+  static async createIn(root: string, ...options: readonly string[]): Promise<Repository> {
     const repository = new Repository(root);
     await mkdir(repository.folder);
     await repository.git('init', '--quiet', ...options);

@@ -1,9 +1,22 @@
 import { isDeepStrictEqual } from 'node:util';
-import { ALLOWED_DRIFT, PREFIX, SYNC, SYNC_REQUESTED_BY } from '../../api/annotations.ts';
+import {
+  ALLOWED_DRIFT,
+  PREFIX,
+  PRUNE_CONFIRMED,
+  PRUNE_CONFIRMED_BY,
+  SYNC,
+  SYNC_REQUESTED_BY,
+} from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 
 /** Annotations that do not affect the review. */
-const NOT_REVIEWED: ReadonlySet<string> = new Set([SYNC, SYNC_REQUESTED_BY, ALLOWED_DRIFT]);
+const NOT_REVIEWED: ReadonlySet<string> = new Set([
+  SYNC,
+  SYNC_REQUESTED_BY,
+  ALLOWED_DRIFT,
+  PRUNE_CONFIRMED,
+  PRUNE_CONFIRMED_BY,
+]);
 
 /**
  * Whether an update changes nothing that is reviewed. Such updates are allowed, so that objects accepted by

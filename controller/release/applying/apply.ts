@@ -1,18 +1,19 @@
 import type { JobRecord } from '../../../api/release.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { rollsOut } from '../../../engine/plan/stillNeeded.ts';
-import { type HealthOf, healthOfRender } from '../../../engine/status/renderHealth.ts';
+import type { HealthOf } from '../../../engine/status/renderHealth.ts';
 import { withHealth } from '../../../engine/status/waveEntries.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { type ApplyOptions, applyWaves } from '../../waves/applyWaves.ts';
 import { markEndedJobs, recordJobs, stopReplacedJobs } from './renderJobs.ts';
 import { reportChanges } from '../outcome/events.ts';
 import { type Found, type Findings, stopped } from '../outcome/found.ts';
-import { healthReader, isAssessed, recordHealth } from '../health/health.ts';
+import { healthReader, isAssessed, overallHealth, recordHealth } from '../health/health.ts';
 import { redundantEntries } from '../../../apply/inventory.ts';
 import { listObjects } from '../rendering/listing.ts';
 import { heldForHealth, neededNow } from './needed.ts';
-import { prune } from './prune.ts';
+import { isRelease } from '../../../engine/plan/deletion.ts';
+import { markRedundant, prune } from './prune.ts';
 import { keepRender } from '../rendering/render.ts';
 import { describe, keyString } from '../../../api/object.ts';
 import { Halt } from '../../base/halt.ts';
@@ -26,7 +27,7 @@ export interface ApplyInput extends Omit<ApplyOptions, 'healthOf'> {
 
 type Waves = Findings<'waves' | 'notRestored' | 'stoppedAt' | 'applied'>;
 /** The state of the objects of a render, whether or not they were applied now. */
-export type Observed = Findings<'health' | 'healthy' | 'jobs' | 'inventory' | 'writeAt'>;
+export type Observed = Findings<'health' | 'healthy' | 'jobs' | 'inventory' | 'waiting' | 'writeAt'>;
 export type Applied = Waves & Observed;
 
 /**
@@ -43,11 +44,13 @@ export async function applyRender(
   const healthOf = isAssessed(run.release) ? healthReader(run, current) : undefined;
   markEndedJobs(run, current, input.jobs);
   const unstopped = await stopReplacedJobs(run, current);
+  // The successor of a Release may take its objects from now on. Otherwise it would never pass its gate.
+  markRedundant(run, current, isRelease);
   await listObjects(run, current).catch((error: unknown) => clearForInventory(run, current, error));
   const requeueAt = current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
   const [ended] = await Promise.allSettled([applyAndPrune(run, current, { ...input, healthOf })]);
   const done = ended.status === 'fulfilled' ? ended.value : {};
-  const health = assess(current, healthOf, done.applied !== undefined);
+  const health = assess(run, current, healthOf, done.applied !== undefined);
   const written = run.signal.aborted ? {} : await writeInventory(run, current);
   if (ended.status === 'rejected') throw ended.reason;
   const stop = done.stop ?? unstopped;
@@ -73,6 +76,7 @@ async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: A
     if (isRollback && stop?.reason === 'ApplyFailed') await finishAround(run, current, stop, healthOf);
     if (stop !== undefined) return { ...done, stop };
     done.applied = { render: { renderRef, revision }, by: isRollback ? 'Rollback' : 'Sync', plan };
+    markRedundant(run, current);
     return { ...done, stop: await pruneInTime(run, current, healthOf) };
   } catch (error) {
     return { ...done, ...stopped(error, run.signal) };
@@ -116,7 +120,7 @@ async function pruneInTime(
     policy?.after === 'Healthy' &&
     current.purpose !== 'Rollback' &&
     redundantEntries(current.inventory, current.plan).length > 0;
-  const health = isHeld && healthOf !== undefined ? healthOfRender(current.plan, healthOf) : undefined;
+  const health = isHeld && healthOf !== undefined ? overallHealth(run, current, healthOf) : undefined;
   if (health === undefined || health.reason === 'AllHealthy') {
     const needed = await neededNow(run, current, healthOf);
     const stop = await prune(run, current, needed);
@@ -133,13 +137,15 @@ async function pruneInTime(
 
 /** How healthy the render is; without spec.healthAssessment, it counts as healthy at once. */
 export function assess(
-  { plan, rendered, revision, inventory }: CurrentRender,
+  run: ReleaseRun,
+  current: CurrentRender,
   healthOf: HealthOf | undefined,
   isApplied: boolean,
 ): Pick<Found, 'health' | 'healthy'> {
-  const render = { renderRef: rendered.renderRef, revision };
+  const render = { renderRef: current.rendered.renderRef, revision: current.revision };
   if (healthOf === undefined) return { healthy: render, ...(isApplied ? { health: 'NotAssessed' } : {}) };
-  const health = recordHealth(inventory, plan, render.renderRef, healthOf);
+  recordHealth(current.inventory, current.plan, render.renderRef, healthOf);
+  const health = { ...overallHealth(run, current, healthOf), renderRef: render.renderRef };
   return { health, ...(health.reason === 'AllHealthy' ? { healthy: render } : {}) };
 }
 
@@ -147,7 +153,11 @@ export function assess(
 export async function writeInventory(
   { services }: ReleaseRun,
   { store, inventory }: Pick<CurrentRender, 'store' | 'inventory'>,
-): Promise<Pick<Found, 'inventory' | 'writeAt'>> {
+): Promise<Pick<Found, 'inventory' | 'waiting' | 'writeAt'>> {
   const writeAt = await store.writeInTime(inventory, services.now().getTime());
-  return { writeAt, inventory: { entries: inventory.size, shards: store.shards } };
+  return {
+    writeAt,
+    waiting: inventory.waiting(),
+    inventory: { entries: inventory.size, shards: store.shards },
+  };
 }

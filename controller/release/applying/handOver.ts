@@ -2,6 +2,8 @@ import { describe } from '../../../api/object.ts';
 import { firstLines } from '../../../api/text.ts';
 import { OwnershipConflict } from '../../../apply/errors.ts';
 import { withoutObjects } from '../../../engine/rollout/renders.ts';
+import { waitForHeir } from '../../../engine/prune/verdict.ts';
+import { markLeaving } from '../asking/verdicts.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import type { Findings } from '../outcome/found.ts';
@@ -19,16 +21,19 @@ export async function handOver(
 ): Promise<Findings<'inventory' | 'writeAt'>> {
   const { services, release } = run;
   const { inventory, plan } = current;
-  const heirs = services.heirs.awaitedFrom(release, { onlyStopped: true });
+  const heirs = services.heirs.waitingFor(release, { onlyStopped: true });
   const redundant = heirs.size === 0 ? [] : redundantEntries(inventory, plan);
   const moving = redundant.filter(({ uid = '', handedOver }) => heirs.has(uid) && handedOver !== true);
   if (moving.length === 0) return {};
-  for (const entry of moving) inventory.set({ ...entry, handedOver: true });
+  for (const entry of markLeaving(run, inventory, moving, current)) {
+    const heir = heirs.get(entry.uid ?? '');
+    inventory.waits(entry, heir && waitForHeir(heir));
+  }
   const written = await writeInventory(run, current);
   const message = firstLines(
     moving,
     10,
-    (entry) => `${describe(entry)} is handed over to the Release ${heirs.get(entry.uid ?? '') ?? ''}`,
+    (entry) => `${describe(entry)} is handed over to ${heirs.get(entry.uid ?? '')?.name ?? ''}`,
   ).join('; ');
   report(services, release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
   services.heirs.wakeFor(release);

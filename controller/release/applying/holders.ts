@@ -2,15 +2,14 @@ import type { InventoryEntry } from '../../../api/inventory.ts';
 import { describe, keyString } from '../../../api/object.ts';
 import { firstLines } from '../../../api/text.ts';
 import { type Holder, holderFinder, type HolderSearch, isWayBack } from '../../../apply/holders.ts';
+import { redundantEntries } from '../../../apply/inventory.ts';
 import { sendObject } from '../../../apply/updatePolicy.ts';
 import { isNamedRule } from '../../../engine/plan/admissionRules.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { ApiError, isRetryable } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import { deleteObjects, type Obstacle } from '../../waves/deleteObjects.ts';
-
-const WAIT_MS = 10_000;
+import { pruneEntries } from './prune.ts';
 
 export function searchOf({ services, release, signal }: ReleaseRun, current: CurrentRender): HolderSearch {
   return { ...current, target: services.target, release, renderRef: current.rendered.renderRef, signal };
@@ -37,14 +36,14 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
     isWayBack(search) ||
     ofEach.every((holders, index) => holders.some(({ isPruned }) => isPruned) || isRetryable(errors[index]));
   if (pruned.length > 0 && isOfUse) {
-    const obstacle = await pruneFirst(run, current, pruned);
+    const obstacle = await pruneEntries(run, current, pruned, { isUrgent: true });
     const message =
       obstacle?.message ??
       `${firstLines(pruned, 10, describe).join(', ')} has left the source and is in the way, so it is pruned first`;
     return new Halt(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
   }
   const [first] = staying;
-  if (first === undefined) return stop;
+  if (first === undefined) return withQuotaHolders(stop, current, errors);
   // After a rollback, a deleted one would come back at once.
   const advice =
     release.spec.syncPolicy?.prune?.orphaned === true && current.purpose !== 'Rollback' && first.kept !== true
@@ -62,6 +61,24 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
     cause: stop,
     refused: stop.refused,
   });
+}
+
+/** After a rename, the old object takes the place that the new one needs, and is pruned only after that exists. */
+function withQuotaHolders(stop: Halt, { inventory, plan }: CurrentRender, errors: readonly unknown[]): Halt {
+  const full = stop.refused.filter(
+    (_, index) => errors[index] instanceof ApiError && errors[index].serverMessage.includes('exceeded quota'),
+  );
+  const old = redundantEntries(inventory, plan).filter(
+    ({ kind, namespace, uid }) =>
+      uid !== undefined && full.some((key) => key.kind === kind && key.namespace === namespace),
+  );
+  const names = firstLines(old, 10, describe).join(', ');
+  if (old.length > 0)
+    stop.reword(
+      (text) =>
+        `${text}\n${names} has left the source, and counts against the quota until the new version is applied – if it is not needed, delete it now`,
+    );
+  return stop;
 }
 
 /**
@@ -87,19 +104,10 @@ export async function clearForInventory(
   const holders = await holderFinder(search)(error.serverMessage, {
     namespace: release.metadata.namespace ?? '',
   });
-  await pruneFirst(run, current, entriesOf(holders, true));
+  await pruneEntries(run, current, entriesOf(holders, true), { isUrgent: true });
   throw error;
 }
 
 function entriesOf(holders: readonly Holder[], isPruned: boolean): InventoryEntry[] {
   return [...new Set(holders.filter((one) => one.isPruned === isPruned).map(({ entry }) => entry))];
-}
-
-function pruneFirst(
-  run: ReleaseRun,
-  { inventory, purpose }: CurrentRender,
-  entries: InventoryEntry[],
-): Promise<Obstacle | undefined> {
-  const goingBack = purpose === 'Sync' ? undefined : purpose;
-  return deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: WAIT_MS, goingBack });
 }

@@ -1,8 +1,9 @@
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { DEFAULTS } from '../../../api/limits.ts';
-import { describe } from '../../../api/object.ts';
+import { describe, keyString } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { firstLines } from '../../../api/text.ts';
+import { partition } from '../../../apply/cluster.ts';
 import { entryKey, redundantEntries } from '../../../apply/inventory.ts';
 import { namespacesInUse } from '../../../engine/plan/deletion.ts';
 import { keysOfHooks, objectsOfPlan } from '../../../engine/plan/plan.ts';
@@ -10,9 +11,8 @@ import { Halt } from '../../base/halt.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
-import { waitForChildren } from './children.ts';
-import { movesToSilent } from './moves.ts';
-import { movesInSet } from './siblings.ts';
+import type { Obstacle } from '../../waves/deleter.ts';
+import { markLeaving, verdictsFor } from '../asking/verdicts.ts';
 
 /** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
 const WAIT_MS = 10_000;
@@ -28,14 +28,16 @@ export async function prune(
   current: CurrentRender,
   needed: ReadonlySet<InventoryEntry>,
 ): Promise<Halt | undefined> {
-  const { inventory, plan, purpose, spared } = current;
+  const { inventory, plan, purpose } = current;
   for (const key of keysOfHooks(plan)) inventory.drop(key);
-  const entries = redundantEntries(inventory, plan).filter(
-    (entry) =>
-      (spared === undefined || (entry.renderRef !== spared && entry.ahead !== true)) &&
-      !(purpose === 'Rollback' && entry.handedOver === true) &&
-      !needed.has(entry),
+  // A rollback leaves out what is handed over, for as long as the inventory says so.
+  const [givenUp, redundant] = partition(
+    redundantOf(current),
+    ({ handedOver }) => purpose === 'Rollback' && handedOver === true,
   );
+  for (const entry of givenUp) inventory.givenUp(entry);
+  const later = new Set([...needed].map(keyString));
+  const entries = redundant.filter((entry) => !later.has(keyString(entry)));
   if (entries.length === 0) return undefined;
   if (!prunes(run.release)) {
     for (const entry of entries) inventory.drop(entryKey(entry));
@@ -44,34 +46,67 @@ export async function prune(
     report(run.services, run.release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
     return undefined;
   }
-  const waiting = await waitForChildren(run, current, entries);
-  if (waiting !== undefined) return waiting;
-  const due = new Set(unpruned(run, current));
-  const { heirs, undecided } = await movesInSet(
-    run,
-    entries.filter((entry) => due.has(entry)),
+  const obstacle = await pruneEntries(run, current, entries, { later });
+  if (obstacle === undefined || obstacle.isWaiting === true) return undefined;
+  return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });
+}
+
+/** Deletes those of the objects that may go now, and records in the inventory what the others wait for. */
+export async function pruneEntries(
+  run: ReleaseRun,
+  current: CurrentRender,
+  given: readonly InventoryEntry[],
+  { later = new Set(), isUrgent = false }: { later?: ReadonlySet<string>; isUrgent?: boolean },
+): Promise<Obstacle | undefined> {
+  const { inventory, plan, purpose } = current;
+  const objects = objectsOfPlan(plan);
+  const wanted = run.services.heirs.waitingFor(run.release);
+  const inUse = namespacesInUse(
+    given,
+    objects.map(({ key }) => key),
   );
-  const held = new Set(undecided);
-  const obstacle = await deleteObjects(run, {
+  // Such a Namespace stays listed, and would cost a question in each reconcile.
+  const due = given.filter(
+    (entry) => !inUse.includes(entry) || entry.leaving?.wait !== undefined || wanted.has(entry.uid ?? ''),
+  );
+  if (due.length === 0) return undefined;
+  const entries = markLeaving(run, inventory, due, current);
+  return await deleteObjects(run, {
     cause: 'Prune',
     inventory,
-    entries: entries.filter((entry) => !held.has(entry)),
-    heirs,
-    findMoves: (rest) =>
-      movesToSilent(
-        run,
-        rest.filter((entry) => due.has(entry) && !heirs.has(entry.uid ?? '')),
-        current.revision,
-      ),
-    manifests: objectsOfPlan(plan).map(({ object }) => object),
-    later: needed,
+    entries,
+    verdicts: await verdictsFor(run, entries, { current, isUrgent }),
+    manifests: objects.map(({ object }) => object),
+    later,
     waitMs: WAIT_MS,
     goingBack: purpose === 'Sync' ? undefined : purpose,
   });
-  if (obstacle === undefined) return undefined;
-  if (obstacle.isWaiting === true)
-    return new Halt(obstacle.message, { reason: 'WaitingForStage', resume: 'event' });
-  return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });
+}
+
+/** In manual mode, a sync request has allowed the prune of what waits, so that goes on without another one. */
+export async function pruneWaiting(run: ReleaseRun, current: CurrentRender): Promise<Halt | undefined> {
+  if (current.inventory.waiting().length === 0) return undefined;
+  return await prune(
+    run,
+    current,
+    new Set(redundantOf(current).filter(({ leaving }) => leaving?.wait === undefined)),
+  );
+}
+
+/** Records which change has removed objects. Their prune may only come after the next one. */
+export function markRedundant(
+  run: ReleaseRun,
+  current: CurrentRender,
+  isDue: (entry: InventoryEntry) => boolean = () => true,
+): void {
+  if (prunes(run.release) && run.stored.release.status?.attempt !== undefined)
+    markLeaving(run, current.inventory, redundantOf(current).filter(isDue), current);
+}
+
+function redundantOf({ inventory, plan, spared }: CurrentRender): InventoryEntry[] {
+  return redundantEntries(inventory, plan).filter(
+    ({ renderRef, ahead }) => spared === undefined || (renderRef !== spared && ahead !== true),
+  );
 }
 
 export function prunes({ spec }: Release): boolean {
@@ -87,6 +122,9 @@ export function unpruned({ release }: ReleaseRun, { inventory, plan }: CurrentRe
   );
   return entries.filter(
     (entry) =>
-      entry.uid !== undefined && entry.purged !== true && entry.handedOver !== true && !inUse.includes(entry),
+      entry.uid !== undefined &&
+      entry.purged !== true &&
+      (entry.handedOver ?? entry.leaving?.wait) === undefined &&
+      !inUse.includes(entry),
   );
 }

@@ -4,6 +4,7 @@ import type { Inventory } from '../../../apply/inventory.ts';
 import { OF_ITSELF } from '../../../engine/health/assessment.ts';
 import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
 import type { RolloutHealth } from '../../../engine/rollout/rollout.ts';
+import { settledHealth } from '../../../engine/status/settling.ts';
 import { type HealthOf, healthOfRender, type RenderHealth } from '../../../engine/status/renderHealth.ts';
 import type { ObjectHealth } from '../../../engine/waves/gate.ts';
 import { toRecord } from '../../../engine/waves/health.ts';
@@ -59,18 +60,23 @@ export async function hasRecoveredUnseen(run: ReleaseRun, current: CurrentRender
   return unhealthy.length > 0 && !unhealthy.some(isUnhealthy);
 }
 
-/** Records the health of each object in the inventory, and returns the summary. */
-export function recordHealth(
-  inventory: Inventory,
-  plan: Plan,
-  renderRef: string,
+/** The health of the whole render. */
+export function overallHealth(
+  { services, stored }: ReleaseRun,
+  { plan, rendered: { renderRef }, purpose }: CurrentRender,
   healthOf: HealthOf,
 ): RenderHealth {
+  return purpose === 'Sync'
+    ? settledHealth(stored.release, { plan, renderRef }, healthOf, services.now().getTime())
+    : healthOfRender(plan, healthOf);
+}
+
+/** Records the health of each object in the inventory. */
+export function recordHealth(inventory: Inventory, plan: Plan, renderRef: string, healthOf: HealthOf): void {
   for (const { key } of objectsOfPlan(plan)) {
     const health = healthOf(key);
     if (health !== undefined) inventory.assessed(key, toRecord(health, renderRef));
   }
-  return { ...healthOfRender(plan, healthOf), renderRef };
 }
 
 /** The health that decides the rollout. Without spec.healthAssessment, every render is healthy. */

@@ -13,14 +13,13 @@ import {
 import { rendersToKeep } from '../../../engine/rollout/renders.ts';
 import { wasHealthyByEdits } from '../../../engine/status/allowances.ts';
 import { isRollingBack, isUnpinned } from '../../../engine/status/attempt.ts';
-import { healthOfRender } from '../../../engine/status/renderHealth.ts';
 import { readRollout } from '../../../engine/status/rolloutRecord.ts';
 import { Halt } from '../../base/halt.ts';
 import type { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { type Found, earliest, type Findings } from '../outcome/found.ts';
 import { redact } from '../outcome/redact.ts';
-import { hasRecoveredUnseen, isAssessed, rolloutHealth, healthReader } from './health.ts';
+import { hasRecoveredUnseen, isAssessed, overallHealth, rolloutHealth, healthReader } from './health.ts';
 import { podReasons } from './podReasons.ts';
 import {
   type RollbackTarget,
@@ -84,7 +83,7 @@ export async function decideFirst({ run, current, attempt, request }: Rolling): 
   const isUnproven = isAssessed(release) && wasHealthyByEdits(release, renderRef);
   const isKnown = isAssessed(release) && plan.waves.length > 0 && !isUnproven;
   const health = isKnown
-    ? rolloutHealth(renderRef, healthOfRender(plan, healthReader(run, current)))
+    ? rolloutHealth(renderRef, overallHealth(run, current, healthReader(run, current)))
     : undefined;
   const before = storedRollout(release, renderRef);
   const isAbandoned = before?.renderRef === renderRef && before.state === 'RolledBack';

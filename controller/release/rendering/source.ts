@@ -1,10 +1,8 @@
-import { hash } from 'node:crypto';
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
 import type { Fetched, SourceError } from '../../../engine/source/fetched.ts';
 import { type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipeline/fetch.ts';
-import { Halt } from '../../base/halt.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { intervalMs } from '../outcome/result.ts';
 import { fetchKeys } from '../../../source/sops/keys.ts';
@@ -45,37 +43,7 @@ export async function readSource(
   return { content, problem };
 }
 
-export interface Reading {
-  /** How long a slow fetch is awaited. The next reconcile forgets it. */
-  awaitedMs: number;
-  /** As with a sync request, the servers are asked again for each new one. */
-  request?: string;
-}
-
-/** Reads the sources of another Release once. @throws SourceError, Halt */
-export async function readSourceOf(
-  run: ReleaseRun,
-  other: Release,
-  { awaitedMs, request }: Reading,
-): Promise<WholeSource> {
-  const { services, release, signal } = run;
-  const { namespace = '', name } = other.metadata;
-  const reader = { release: storeKey(release), namespace, maxAgeMs: intervalMs(other), request };
-  const until = performance.now() + awaitedMs;
-  const download: Fetcher['download'] = async (remote, part, lacks) => {
-    // Two revisions of one Release may be read at once, and a part follows only one source.
-    const ofOther = `${part} of ${name} ${hash('sha256', remote.id)}`;
-    try {
-      return (await services.remoteSources.read(remote, { ...reader, part: ofOther, lacks }, signal)).content;
-    } catch (error) {
-      if (error instanceof Halt && performance.now() < until) return await download(remote, part, lacks);
-      throw error;
-    }
-  };
-  return await fetchWhole(other, { ...stepsFor(run, other), download }, { recorded: [] });
-}
-
-function stepsFor({ services, signal }: ReleaseRun, release: Release): Omit<Fetcher, 'download'> {
+export function stepsFor({ services, signal }: ReleaseRun, release: Release): Omit<Fetcher, 'download'> {
   const { renderer } = services;
   return {
     client: services.sourceReader,

@@ -67,3 +67,17 @@ test('A timeout that comes before the deadline is warned of', async () => {
   expect(await ends(0, convoy([...apply, '--timeout=5m']))).toContain('is not rolled back: set --deadline');
   expect(await ends(0, convoy([...apply, '--timeout=6m']))).not.toContain('Warning');
 });
+
+test('An object waits between two commands, until `release prune` deletes it', async () => {
+  for (const name of ['old', 'new']) {
+    const spec = {
+      source: { inline: configMapYaml(name) },
+      syncPolicy: { prune: { orphaned: true, confirm: ['ConfigMap'] } },
+    };
+    const app = sourceOf({ apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'app' }, spec });
+    await ends(0, convoy(local('apply', '-f', join(await folderWith({ 'a.yaml': app }), 'a.yaml'))));
+  }
+  expect(await uidOf('ConfigMap/old')).toBeDefined();
+  await ends(0, convoy(local('release', 'prune', 'app')));
+  expect(await uidOf('ConfigMap/old')).toBeUndefined();
+});

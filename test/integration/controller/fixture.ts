@@ -125,6 +125,13 @@ export class Releases {
   }
 
   /** The current state of the Release. */
+  async untilPruneWaits(part: string, name = NAME): Promise<Release> {
+    return await this.until(
+      (release) => condition(release, 'Pruned')?.message?.includes(part) === true,
+      name,
+    );
+  }
+
   async get(name = NAME): Promise<Release> {
     return (await this.cluster.api.must(
       'GET',

@@ -1,5 +1,6 @@
 // One version changes a rule, and brings an object that only the new rule allows.
 import { afterEach, expect, test } from 'vitest';
+import { readyMessage } from '../../../support/releases.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
 
@@ -41,6 +42,9 @@ test('A claim grows together with the permission of its StorageClass', async () 
 
   await releases.ready('Applied');
   expect(await claim()).toMatchObject({ spec: { resources: { requests: { storage: '2Gi' } } } });
+
+  await releases.inline(sourceOf(...objects('500Mi')));
+  expect(readyMessage(await releases.ready('DryRunFailed'))).toMatch(/has 2Gi, .* 500Mi.*ignoreFields/);
 });
 
 test('A label exempts a Namespace from a policy, but the version of a chart does not', async () => {
@@ -78,4 +82,20 @@ test('A label exempts a Namespace from a policy, but the version of a chart does
 
   await releases.ready('Applied');
   expect(await releases.findAt(`${path}/key`)).toBeDefined();
+});
+
+test('A rename under a full quota names the old object', async () => {
+  const service = (name: string) => ({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name },
+    spec: { ports: [{ port: 80 }] },
+  });
+  await install(service('old'));
+  await releases.cluster.kubectl('create', 'quota', 'one', '--hard=services=1', '-n', releases.namespace);
+  await expect
+    .poll(() => releases.find('resourcequotas/one'))
+    .toMatchObject({ status: { used: { services: '1' } } });
+  await releases.inline(sourceOf(service('new')));
+  expect(readyMessage(await releases.ready('Retrying'))).toMatch(/Service old .* counts against the quota/);
 });

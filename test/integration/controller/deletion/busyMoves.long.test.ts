@@ -1,7 +1,6 @@
 // The Release that wants a claim next is behind the old one in the queue, or slow.
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { useCluster } from '../../../controlplane/fixture.ts';
-import { readyMessage } from '../../../support/releases.ts';
 import { StormyProxy } from '../../../support/stormyProxy.ts';
 import { claimOf, configMapIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { releasesOn } from '../fixture.ts';
@@ -84,7 +83,7 @@ test('A claim keeps its UID if its next Release needs more than 10 seconds', () 
   expectMove(async () => {
     await changeSlowly(inSource);
     await commit('app');
-    expect(readyMessage(await releases.ready('WaitingForStage'))).toContain('heir has read its source');
+    await releases.untilPruneWaits('handed over to the Release heir');
   }));
 
 test('A healthy version is not rolled back while its prune waits for a slow Release', async () => {

@@ -40,7 +40,7 @@ function filesOf(owners: string) {
 const live = () =>
   Promise.all(OBJECTS.map(({ kind, metadata }) => releases.find(`${kind.toLowerCase()}s/${metadata.name}`)));
 
-/** @returns the UIDs of the claims */
+/** @returns the UIDs of the objects */
 async function settled(owners: string) {
   const stateOf = async (name: string) => [
     condition(await releases.get(name), 'Ready')?.reason,
@@ -49,8 +49,8 @@ async function settled(owners: string) {
   await expect.poll(() => Promise.all(NAMES.map(stateOf))).toEqual(NAMES.map(() => ['Applied', { owners }]));
   const objects = await live();
   expect(objects.map((one) => (one as KubeObject).metadata.labels?.[RELEASE_LABEL]).join('')).toBe(owners);
-  expect(await releases.listed()).toHaveLength(NAMES.length + OBJECTS.length);
-  return objects.slice(0, -1).map((one) => one?.metadata.uid);
+  await expect.poll(() => releases.listed()).toHaveLength(NAMES.length + OBJECTS.length);
+  return objects.map((one) => one?.metadata.uid);
 }
 
 const deal = fc.string({ unit: fc.constantFrom(...NAMES), minLength: 4, maxLength: 4 });
@@ -67,7 +67,7 @@ const CASES = fc.sample(
 );
 
 test.each(CASES)(
-  'With the order %s and hooks in %j, the claims outlast %j',
+  'With the order %s and hooks in %j, the objects outlast %j',
   async (order, hooked, commits) => {
     await releases.createConfigMap('files', filesOf('abca'));
     for (const [index, name] of NAMES.entries())

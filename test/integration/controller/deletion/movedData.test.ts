@@ -37,7 +37,10 @@ async function move(object: object, path: string, { syncPolicy = {}, beside, end
     },
   });
 
-  await releases.until(({ status }) => status?.inventory?.entries === 1, 'old');
+  await releases.until(
+    ({ status }) => status?.inventory?.entries === 1 + (status?.unpruned?.count ?? 0),
+    'old',
+  );
   await releases.ready(endsAs, 'heir');
   expect((await releases.findAt(path))?.metadata).toEqual(expect.objectContaining({ uid }));
   expect((await releases.findAt(path))?.metadata.deletionTimestamp).toBeUndefined();

@@ -151,7 +151,7 @@ test.each(
 
 test('An inventory that is deleted during the wait gets all running objects back', async () => {
   await install(map('db'));
-  await releases.suspend('heir');
+  await releases.deleteAndWait('heir');
   await releases.patch({ spec: WAITS['a dependency'] });
   const { metadata } = await releases.ready('WaitingForDependency');
 

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { Release } from '../../../../api/release.ts';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
-import { readyMessage } from '../../../support/releases.ts';
 import { repeats, SEED } from '../../../support/size.ts';
 import { claimOf, configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, useReleases } from '../fixture.ts';
@@ -103,7 +102,7 @@ test.each(['the parent', 'the parent of another', 'a child'] as const)(
     const before = await install(LAYOUTS[from].objects, LAYOUTS[from].owner);
 
     await releases.inline(sourceOf(child('b', unread)));
-    expect(readyMessage(await releases.ready('WaitingForStage'))).toContain('Release b');
+    await releases.untilPruneWaits('Release b');
     await releases.until(({ status }) => status?.lastAttempted?.failure !== undefined, 'b');
     await releases.restartController();
     await publish(...APP);
@@ -149,7 +148,7 @@ test('It stays until a set may adopt its Release', async () => {
   const before = await install([child('a')], 'a');
 
   await releases.inline(sourceOf(setOf('a', {})));
-  expect(readyMessage(await releases.ready('WaitingForStage'))).toContain('ReleaseSet apps');
+  await releases.untilPruneWaits('ReleaseSet apps');
   await releases.inline(sourceOf(setOf('a')));
 
   await releases.ready('Applied');
@@ -162,9 +161,10 @@ test('A revert waits for a child that is still being deleted', async () => {
   await releases.patch({ metadata: { finalizers: [...finalizers, 'example.com/slow'] } }, 'a');
   await releases.inline(sourceOf(child('b')));
   await untilOwnedBy('b');
+  await releases.until(({ metadata }) => metadata.finalizers?.length === 1, 'a');
 
   await releases.inline(sourceOf(child('a')));
-  await releases.ready('WaitingForStage');
+  await releases.untilPruneWaits('Release b');
   await releases.patch({ metadata: { finalizers: null } }, 'a');
 
   expect(await untilOwnedBy('a')).toEqual(before);

@@ -40,21 +40,6 @@ test('A ConfigMap stays while a pod below the partition names it', async () => {
   await releases.untilGone('configmaps', 'settings-a');
 });
 
-test('A ConfigMap that the new version names too is pruned, to make room for that of an operator', async () => {
-  const db = {
-    ...{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' } },
-    spec: {
-      ...pods('db', { envFrom: [{ configMapRef: { name: 'settings' } }] }),
-      updateStrategy: { type: 'OnDelete' },
-    },
-  };
-  await create(sourceOf(configMapIn({ wave: 0 }, 'settings'), db));
-  await releases.ready('Applied');
-  await releases.inline(sourceOf(db));
-  await releases.ready('Applied');
-  expect(await releases.find('configmaps/settings')).toBeUndefined();
-});
-
 test('A renamed DaemonSet gets the ports of the old one', async () => {
   const daemon = (name: string) =>
     sourceOf({

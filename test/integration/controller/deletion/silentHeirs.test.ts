@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { claimOf, configMapIn, sourceOf } from '../../../support/wavedObjects.ts';
-import { useReleases } from '../fixture.ts';
+import { condition, useReleases } from '../fixture.ts';
 
 const releases = useReleases();
 
@@ -37,8 +37,8 @@ async function commit(ofHeir: string) {
   await releases.patchConfigMap('repository', {
     data: { 'old.yaml': sourceOf(own('old')), 'heir.yaml': ofHeir },
   });
-  await releases.until(({ status }) => (status?.inventory?.entries ?? 3) < 3, 'old');
-  expect(await releases.dataOf('spare')).toBeUndefined();
+  await releases.until(({ status }) => status?.history?.length === 2, 'old');
+  await expect.poll(async () => (await releases.dataOf('spare')) !== undefined).toBe(ofHeir === BROKEN);
 }
 
 async function expectTakenAfter(uid: string | undefined, step: () => Promise<unknown>) {
@@ -98,7 +98,9 @@ test.each<[string, () => Promise<unknown>]>([
   await install();
   await commit(BROKEN);
   expect(await claim()).toBeDefined();
-  await releases.event('Warning', 'LeftBehind', 'the Release heir may take that over');
+  expect(condition(await releases.ready('Applied', 'old'), 'Pruned')?.message).toContain(
+    'the Release heir may want it',
+  );
   await step();
   await expect.poll(claim).toBeUndefined();
 });

@@ -72,11 +72,11 @@ async function installed(more: Record<string, string>, fleet?: object) {
       await rm(join(repository.folder, 'apps'), { recursive: true });
       return await repository.commit(files);
     },
-    expectMoved: async ({ onlyData = false } = {}) => {
+    expectMoved: async () => {
       await releases.until(({ status }) => (status?.inventory?.entries ?? 0) > 1, 'store');
       await releases.untilGone('persistentvolumeclaims', 'spare');
       await set.until('ReleasesReady');
-      expect(await uids()).toEqual(onlyData ? [before[0], expect.any(String)] : before);
+      expect(await uids()).toEqual(before);
     },
   };
 }
@@ -102,19 +102,19 @@ test.each([
 test('Data waits for a new folder that has a typo, also over a restart and another commit', async () => {
   const { push, expectMoved } = await installed({});
   await push({ ...own('shop'), ...AS_FILES, ...TYPO });
-  await releases.event('Warning', 'LeftBehind', 'the Release store may take that over');
+  await releases.untilPruneWaits('the Release store may want it', 'shop');
   await releases.restartController();
   await untilShopHas(await push({ ...own('shop', '2'), ...AS_FILES, ...TYPO }));
   await push({ ...own('shop', '2'), ...AS_FILES });
-  await expectMoved({ onlyData: true });
+  await expectMoved();
 });
 
 test('With a Fleet, such a wait does not stop the rollout', async () => {
   const { push } = await installed({}, FLEET);
-  const [claim] = await uids();
+  const before = await uids();
   await push({ ...own('shop'), ...AS_FILES, ...TYPO });
   await releases.ready('RenderFailed', 'store');
-  expect(await uids()).toEqual([claim, undefined]);
+  expect(await uids()).toEqual(before);
 });
 
 test.each([
@@ -165,7 +165,7 @@ test('A database moves back with `fleet set-version`', async () => {
   await releases.suspend('shop');
   const words = ['fleet', 'set-version', SET, version, '--expedite', '--reason', 'test'];
   expect(await convoy([...words, '-n', releases.namespace])).toMatchObject({ code: 0 });
-  await releases.until(({ status }) => status?.inventory?.entries === 1, 'store');
+  await releases.untilPruneWaits('handed over to the Release shop', 'store');
   expect(await uids()).toEqual(before);
 });
 

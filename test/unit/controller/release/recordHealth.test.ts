@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { healthOfRender } from '../../../../engine/status/renderHealth.ts';
 import { Inventory } from '../../../../apply/inventory.ts';
 import { recordHealth } from '../../../../controller/release/health/health.ts';
 import { listBeforeApply } from '../../../../controller/release/rendering/listing.ts';
@@ -22,7 +23,8 @@ const state = (state: ObjectHealth['state'], message = ''): ObjectHealth => ({
 function record(healths: Readonly<Record<string, ObjectHealth>>) {
   const inventory = new Inventory();
   listBeforeApply(inventory, plan, RENDER, () => false);
-  const health = recordHealth(inventory, plan, RENDER, ({ name }) => healths[name]);
+  const health = { ...healthOfRender(plan, ({ name }) => healths[name]), renderRef: RENDER };
+  recordHealth(inventory, plan, RENDER, ({ name }) => healths[name]);
   return { health, inventory };
 }
 

@@ -39,7 +39,7 @@ describe('The last line counts the objects', () => {
     [
       'what goes',
       [object({ action: 'delete' }), object({ action: 'leave' }), same, same],
-      '1 would be deleted, 1 would no longer be managed; 2 objects would not change',
+      '1 would be deleted, 1 would stay; 2 objects would not change',
     ],
     ['a refusal', [object({ action: 'refused' })], 'A sync applies nothing until every object is accepted.'],
     ['what may not be asked', [object({ action: 'unknown' })], '1 could not be checked'],

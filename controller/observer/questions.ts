@@ -1,0 +1,143 @@
+import { SET_LABEL } from '../../api/annotations.ts';
+import { storeKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import type { Answers } from '../../engine/prune/verdict.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
+import { unlessAborted, within } from '../../runtime/time/clock.ts';
+import { UnreadChanges } from './unreadChanges.ts';
+
+/** What one round of asking has found. */
+export interface Round {
+  /** By the keys of the objects. */
+  answers: ReadonlyMap<string, Answers>;
+  /** `namespace/name` of the Releases and sets whose changes can change the answers. */
+  awaited: ReadonlySet<string>;
+}
+
+/** How long a reconcile waits for the first round about a change, and for each further one (ms). */
+const FIRST_MS = 10_000;
+const FURTHER_MS = 1_000;
+/** An answer that no reconcile has taken in this time is too old (ms). */
+const VALID_MS = 30_000;
+/** Changes of other Releases that come faster share a round (ms). */
+const APART_MS = 300;
+
+interface Question {
+  /** The change that it is about. */
+  occasion: string;
+  awaited: ReadonlySet<string>;
+  open?: Open | undefined;
+}
+
+/** A round that no reconcile has taken yet. */
+interface Open {
+  round: Promise<Round>;
+  stop: AbortController;
+  endedMs?: number;
+  /** The Releases and sets that have changed since it began. */
+  changed: Set<string>;
+}
+
+/**
+ * The questions of Releases to their neighbors, whether these want objects that are about to be deleted. A round goes on beside the
+ * reconciles of its Release, so that a slow neighbor holds nothing else up.
+ */
+export class Questions {
+  /** The changes of specs and sources in this shard. After a start, each may have changed. */
+  readonly unread = new UnreadChanges();
+  /** How long an object without data waits for an answer. */
+  readonly limitMs: number;
+  readonly #wake: (release: string, delayMs?: number) => void;
+  readonly #questions = new Map<string, Question>();
+
+  constructor(
+    releases: Pick<Reflector<Release>, 'addHandler'>,
+    { wake, limitMs }: { wake: (release: string, delayMs?: number) => void; limitMs: number },
+  ) {
+    this.#wake = wake;
+    this.limitMs = limitMs;
+    const changed = (release: Release): void => this.#changed(release);
+    releases.addHandler({
+      onAdd: changed,
+      onDelete: changed,
+      onUpdate: (release, before) => {
+        if (this.#questions.size > 0 && factsOf(release) !== factsOf(before)) changed(release);
+      },
+    });
+  }
+
+  /**
+   * Takes the result of a round, and starts one if none is open.
+   * @param occasion identifies the change; a round about another one is ended
+   * @returns undefined if the round takes long; the Release is woken at its end
+   * @throws what the round throws; the reason of the signal
+   */
+  async ask(
+    key: string,
+    occasion: string,
+    start: (signal: AbortSignal) => Promise<Round>,
+    signal: AbortSignal,
+  ): Promise<Round | undefined> {
+    const isFirst = this.#questions.get(key)?.occasion !== occasion;
+    if (isFirst) this.forget(key);
+    const question = this.#questions.getOrInsertComputed(key, () => ({ occasion, awaited: new Set() }));
+    if (performance.now() - (question.open?.endedMs ?? Infinity) > VALID_MS) question.open = undefined;
+    // Without a wait so far, the Release expects to end its prune in this reconcile.
+    const patienceMs = question.open === undefined && question.awaited.size === 0 ? FIRST_MS : FURTHER_MS;
+    const open = (question.open ??= opened(start));
+    const ended = Promise.allSettled([open.round]).then(() => (open.endedMs ??= performance.now()));
+    if (!(await unlessAborted(within(ended, patienceMs), signal))) {
+      void ended.then(() => (open.stop.signal.aborted ? undefined : this.#wake(key)));
+      return undefined;
+    }
+    question.open = undefined;
+    const round = await open.round;
+    question.awaited = round.awaited;
+    if (round.awaited.size === 0) this.#questions.delete(key);
+    else if ([...round.awaited].some((name) => open.changed.has(name))) this.#wake(key, APART_MS);
+    return round;
+  }
+
+  /** Ends the question of a Release that has nothing to delete, or is gone. */
+  forget(key: string): void {
+    this.#questions.get(key)?.open?.stop.abort();
+    this.#questions.delete(key);
+  }
+
+  stop(): void {
+    for (const key of this.#questions.keys()) this.forget(key);
+  }
+
+  #changed(release: Release): void {
+    const set = release.metadata.labels?.[SET_LABEL];
+    const names = [
+      storeKey(release),
+      ...(set === undefined ? [] : [storeKey({ ...release.metadata, name: set })]),
+    ];
+    for (const [key, { open, awaited }] of this.#questions) {
+      if (open !== undefined) for (const name of names) open.changed.add(name);
+      else if (names.some((name) => awaited.has(name))) this.#wake(key, APART_MS);
+    }
+  }
+}
+
+function opened(start: (signal: AbortSignal) => Promise<Round>): Open {
+  const stop = new AbortController();
+  return { round: start(stop.signal), stop, changed: new Set() };
+}
+
+/** All that an answer depends on. */
+function factsOf({ metadata, status = {} }: Release): string {
+  const { source, inputs, lastAttempted, lastSuccessful, inventory, awaited, attempt } = status;
+  return JSON.stringify([
+    metadata.generation,
+    metadata.labels,
+    source,
+    inputs,
+    lastAttempted,
+    lastSuccessful,
+    inventory,
+    awaited,
+    attempt?.kind,
+  ]);
+}

@@ -1,0 +1,296 @@
+import pMap from 'p-map';
+import { RESOURCES } from '../../../api/group.ts';
+import { type KubeObject, storeKey } from '../../../api/object.ts';
+import type { Release } from '../../../api/release.ts';
+import type { ReleaseSet } from '../../../api/set.ts';
+import { changesSpec } from '../../../engine/drift/comparable.ts';
+import { takenBackBy } from '../../../engine/plan/deletion.ts';
+import {
+  Families,
+  hasGoneBack,
+  isSettled,
+  type Maker,
+  sharesRepository,
+} from '../../../engine/prune/neighbors.ts';
+import { digestOf, isOfSet, revisionNameOf } from '../../../engine/revisions/revision.ts';
+import { hasPruned } from '../../../engine/sets/prune.ts';
+import { withoutTwins } from '../../../engine/sets/siblings.ts';
+import { HOME } from '../../run/services.ts';
+import type { ReleaseRun } from '../../run/run.ts';
+import type { Reader, Wishes } from './reader.ts';
+
+/** What one Release or set has said. */
+export type Reply = { from: Maker } & (
+  | { wants: Wishes }
+  /** It makes the Release that is being deleted again. */
+  | { wantsAll: true }
+  /** `isNew`: that is known to come with the change. */
+  | { silence: string; isNew?: boolean; coming?: readonly KubeObject[] }
+) & {
+    /** It is about a version of the asking Release that was left on purpose, and so counts only for data. */
+    isAbandoned?: boolean;
+  };
+
+export interface PollOptions {
+  /** The render of the Release that asks. `inputs` is absent if it is not what its source has. */
+  own: (Wishes & { revision: string; inputs: Readonly<Record<string, string>> | undefined }) | undefined;
+  /** UIDs of the Releases that are rendered even if they have applied their source. */
+  heirs: ReadonlySet<string | undefined>;
+  isAboutData: boolean;
+}
+
+const AT_ONCE = 4;
+/** Parents make Releases during a round. Among thousands, one is always new. */
+const PASSES = 5;
+const NOT_RENDERED = 'it cannot be rendered';
+
+/**
+ * Collects what the neighbors of a Release want. It reads their sources itself, so that no answer waits for a reconcile, a prune or
+ * another shard. A Release that does not exist yet is not rendered: nobody has admitted its manifest, which may name any login.
+ */
+export class Poll {
+  families = new Families([]);
+  readonly #run: ReleaseRun;
+  readonly #reader: Reader;
+  readonly #options: PollOptions;
+  readonly #target: string;
+  #sets: readonly ReleaseSet[] = [];
+  /** By UID. Undefined for a Release that cannot be rendered; absent for one that has applied its source. */
+  readonly #wishes = new Map<string | undefined, Wishes | undefined>();
+
+  constructor(run: ReleaseRun, reader: Reader, options: PollOptions) {
+    this.#run = run;
+    this.#reader = reader;
+    this.#options = options;
+    this.#target = run.services.others.targetOf(run.release);
+  }
+
+  async replies(): Promise<Reply[]> {
+    const { services, signal } = this.#run;
+    if (services.command === undefined)
+      this.#sets = (await services.home.client.listAll<ReleaseSet>(RESOURCES.ReleaseSet, { signal })).items;
+    const asked = new Set<string>();
+    const idOf = ({ metadata }: Maker): string => `${metadata.uid ?? ''} ${metadata.generation ?? 0}`;
+    let near = this.#near();
+    const ofSets = await pMap(near.filter(isReleaseSet), (set) => this.#ofSet(set), { concurrency: AT_ONCE });
+    for (let pass = 0; pass < PASSES; pass++, near = this.#near()) {
+      const due = near.filter((one): one is Release => !isReleaseSet(one) && !asked.has(idOf(one)));
+      if (due.length === 0) break;
+      for (const one of due) asked.add(idOf(one));
+      const isAlone = !near.some((one) => !this.#isAsker(one) && sharesRepository(one, this.#run.release));
+      await pMap(due, (other) => this.#read(other, isAlone), { concurrency: AT_ONCE });
+    }
+    const makers = this.families.makersOf(near.filter((one) => this.#hasTarget(one)));
+    return [
+      ...ofSets.flat(),
+      ...near.flatMap((one) => (isReleaseSet(one) ? [] : this.#ofRelease(one, makers.has(one)))),
+    ];
+  }
+
+  /** Whether the Release or set that has made this one no longer does so, nor any other. It then wants nothing. */
+  async isDropped(child: Maker): Promise<boolean> {
+    const line = [child, ...this.families.ancestorsOf(child)];
+    const lists = (children: readonly KubeObject[] | undefined, one: Maker): boolean | undefined =>
+      children?.some((listed) => listed.kind === one.kind && storeKey(listed) === storeKey(one));
+    for (const [index, one] of line.entries()) {
+      const parent = line[index + 1];
+      if (parent === undefined) return false;
+      const isListed =
+        parent.metadata.deletionTimestamp === undefined && lists(await this.#childrenOf(parent), one);
+      const others = [...this.#wishes].filter(([uid]) => uid !== parent.metadata.uid);
+      if (others.some(([, wishes]) => lists(wishes?.children, one) === true)) return false;
+      if (isListed === false) return true;
+    }
+    return false;
+  }
+
+  /** Whether a Release has a render that it has not applied completely. It may bring the rights of its children. */
+  isUnderWay(parent: Maker, child: Maker): parent is Release {
+    const { renderRef, children = [] } = this.#wishes.get(parent.metadata.uid) ?? {};
+    return (
+      !isReleaseSet(parent) &&
+      renderRef !== parent.status?.lastSuccessful?.renderRef &&
+      children.some((one) => storeKey(one) === storeKey(child))
+    );
+  }
+
+  async #childrenOf(maker: Maker): Promise<readonly KubeObject[] | undefined> {
+    if (isReleaseSet(maker)) return await this.#stored(maker, maker.status?.generated);
+    const { uid } = maker.metadata;
+    return (
+      this.#wishes.has(uid)
+        ? this.#wishes.get(uid)
+        : await this.#reader.wishesOf(maker).catch(this.#reader.unlessSilent)
+    )?.children;
+  }
+
+  /** Those with the same target, and those that can make such Releases. */
+  #near(): Maker[] {
+    const { services, release } = this.#run;
+    const all = services.heirs.releases
+      .list()
+      .filter((one) => [this.#target, HOME].includes(services.others.targetOf(one)));
+    this.families = new Families([...all, ...this.#sets, release]);
+    // Those that go back have the failed version in their source.
+    const above = takenBackBy(release) === undefined ? [] : this.families.ancestorsOf(release);
+    const heirs = all.filter(
+      ({ metadata }) => this.#options.heirs.has(metadata.uid) && metadata.deletionTimestamp === undefined,
+    );
+    return [...new Set([...this.families.near(release), ...heirs])].filter((one) => !above.includes(one));
+  }
+
+  /** @param isAlone no other Release reads the repository, so that no answer can be newer than the own render */
+  async #read(other: Release, isAlone: boolean): Promise<void> {
+    const { services, release } = this.#run;
+    const { own, heirs } = this.#options;
+    const { unread } = services.questions;
+    const { uid } = other.metadata;
+    const has = (
+      known: Readonly<Record<string, string>> | undefined,
+      inputs: Record<string, string>,
+    ): boolean => Object.entries(inputs).every(([name, version]) => known?.[name] === version);
+    this.#wishes.delete(uid);
+    try {
+      if (
+        this.#isAsker(other) &&
+        own?.inputs !== undefined &&
+        !unread.hasChanged(storeKey(other)) &&
+        (isAlone || has(own.inputs, await this.#reader.inputsOf(other)))
+      ) {
+        this.#wishes.set(uid, own);
+        return;
+      }
+      const inputs = await this.#reader.inputsOf(other);
+      const latest = services.heirs.releases.get(storeKey(other)) ?? other;
+      const mayRevive =
+        release.metadata.deletionTimestamp !== undefined && this.families.ancestorsOf(release)[0] === other;
+      const isNeeded = heirs.has(uid) || mayRevive || this.#isAsker(other);
+      if (isNeeded || !isSettled(latest) || unread.has(latest) || !has(latest.status?.inputs, inputs))
+        this.#wishes.set(uid, await this.#reader.wishesOf(other));
+    } catch (error) {
+      this.#reader.unlessSilent(error);
+      this.#wishes.set(uid, undefined);
+    }
+  }
+
+  /** @param isMaker it has made Releases with the same target before */
+  #ofRelease(from: Release, isMaker: boolean): Reply[] {
+    const { release } = this.#run;
+    const wishes = this.#wishes.get(from.metadata.uid);
+    if (wishes === undefined)
+      return this.#wishes.has(from.metadata.uid) && (isMaker || this.#hasTarget(from))
+        ? [{ from, silence: NOT_RENDERED }]
+        : [];
+    const replies: Reply[] = this.#hasTarget(from) ? [{ from, wants: wishes }] : [];
+    if (this.#run.services.others.targetOf(from) !== HOME || this.#run.services.command !== undefined)
+      return replies;
+    const { lastSuccessful, lastAttempted, attempt } = from.status ?? {};
+    const isApplied = this.#isAsker(from)
+      ? wishes.renderRef === this.#options.own?.renderRef
+      : wishes.renderRef === lastSuccessful?.renderRef &&
+        (attempt?.renderRef ?? wishes.renderRef) === wishes.renderRef;
+    const isItself = (child: KubeObject): boolean =>
+      child.kind === 'Release' && storeKey(child) === storeKey(release);
+    const { deletionTimestamp } = release.metadata;
+    // Otherwise a user has deleted it, to have its objects made again.
+    if (
+      deletionTimestamp !== undefined &&
+      wishes.children.some(isItself) &&
+      (!isApplied || (lastAttempted?.at ?? '') >= deletionTimestamp)
+    )
+      return [{ from, wantsAll: true }];
+    const coming = wishes.children.filter((child) => {
+      if (!this.#mayMatter(child) || (isItself(child) && deletionTimestamp !== undefined)) return false;
+      const live = this.families.find(child);
+      return (
+        live === undefined ||
+        live.metadata.deletionTimestamp !== undefined ||
+        (!isApplied && changesSpec(child, live))
+      );
+    });
+    if (coming.length === 0) return replies;
+    const isAbandoned = hasGoneBack(from) && coming.some(isItself);
+    return [
+      ...replies,
+      { from, silence: 'it has Releases that it has not applied yet', coming, isAbandoned, isNew: isApplied },
+    ];
+  }
+
+  /** A Fleet can take days, so the members whose turn has not come are rendered from the stored revision, which has passed a dry run. */
+  async #ofSet(from: ReleaseSet): Promise<Reply[]> {
+    const { release } = this.#run;
+    const { generated, observedGeneration } = from.status ?? {};
+    const isOwn =
+      from.metadata.namespace === release.metadata.namespace && isOfSet(release, from.metadata.name);
+    const next = await this.#stored(from, generated);
+    if (next === undefined || (observedGeneration !== from.metadata.generation && !isOwn))
+      return [{ from, silence: 'it has not made its Releases yet' }];
+    const isItself = (one: Release): boolean => storeKey(one) === storeKey(release);
+    const isDeleted = release.metadata.deletionTimestamp !== undefined;
+    if (isDeleted && next.some(isItself) && (!isOwn || hasPruned(from, release)))
+      return [{ from, wantsAll: true }];
+    // The Fleet may be going back to the revision that this member has.
+    const present =
+      isOwn && !isDeleted && revisionNameOf(release) !== generated
+        ? await this.#stored(from, revisionNameOf(release))
+        : [];
+    const behind = [...next, ...(present ?? [])].filter(
+      (one) => this.#hasTarget(one) && !isItself(one) && digestOf(one) !== digestOf(this.families.find(one)),
+    );
+    const ask = async (member: Release): Promise<Reply[]> => {
+      const wants = await this.#reader.wishesOf(member).catch(this.#reader.unlessSilent);
+      if (wants !== undefined) return [{ from: member, wants }];
+      return next.includes(member)
+        ? [{ from: member, silence: NOT_RENDERED, isNew: this.families.find(member) === undefined }]
+        : [];
+    };
+    const replies = (
+      await pMap(this.#options.isAboutData ? behind : withoutTwins(release, behind), ask, {
+        concurrency: AT_ONCE,
+      })
+    ).flat();
+    return isOwn || !sharesRepository(from, release)
+      ? replies
+      : [...replies, ...(await this.#unseenBy(from, next))];
+  }
+
+  /** Another set may not have seen the commit. It then fetches at once. */
+  async #unseenBy(from: ReleaseSet, stored: readonly Release[]): Promise<Reply[]> {
+    const members = await this.#reader
+      .membersOf(from, this.#options.own?.revision)
+      .catch(this.#reader.unlessSilent);
+    if (members === undefined) return [{ from, silence: 'it cannot make its Releases' }];
+    const known = new Set(stored.map(digestOf));
+    if (members.every((one) => !this.#hasTarget(one) || known.has(digestOf(one)))) return [];
+    this.#run.services.others.refresh(from);
+    return [{ from, silence: 'it has not read the change yet', isNew: true }];
+  }
+
+  async #stored(set: ReleaseSet, version: string | undefined): Promise<Release[] | undefined> {
+    const revision =
+      version === undefined ? undefined : await this.#run.services.revisions.forMember(set, version);
+    return revision && [...revision.releases.values()];
+  }
+
+  #isAsker({ metadata }: Maker): boolean {
+    return metadata.uid === this.#run.release.metadata.uid;
+  }
+
+  #hasTarget(one: Maker): boolean {
+    return !isReleaseSet(one) && this.#run.services.others.targetOf(one) === this.#target;
+  }
+
+  #mayMatter(child: KubeObject): boolean {
+    const { home, others } = this.#run.services;
+    const isSeen = child.metadata.namespace === (home.onlyNamespace ?? child.metadata.namespace);
+    return (
+      isSeen &&
+      (child.kind !== 'Release' ||
+        [this.#target, HOME].includes(others.targetOf({ spec: {}, ...child } as Release)))
+    );
+  }
+}
+
+function isReleaseSet(maker: Maker): maker is ReleaseSet {
+  return maker.kind === 'ReleaseSet';
+}

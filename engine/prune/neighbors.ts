@@ -1,0 +1,142 @@
+import { SET_LABEL } from '../../api/annotations.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
+import { labelledOwner, labelsOf } from '../../api/ownership.ts';
+import type { Release, Source } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { managedFieldsOf } from '../drift/mark.ts';
+import { hasAddress, originOf } from '../source/place.ts';
+import { conditionOf } from '../status/conditions.ts';
+import type { Neighbor } from './verdict.ts';
+
+// Which Releases could want an object that leaves another one (docs/reference/deletion.md, "Who is asked").
+
+/** What can make Releases. */
+export type Maker = Release | ReleaseSet;
+
+export function sourcesOf({ spec: { source, content } }: Release): Source[] {
+  return [source, content?.helm?.valuesSource].filter((one) => one !== undefined);
+}
+
+const origins = new WeakMap<Maker, string[]>();
+
+/** The repositories that it reads. A ConfigMap, a Secret or a source of Flux is a repository of its namespace. */
+function originsOf(maker: Maker): string[] {
+  return origins.getOrInsertComputed(maker, () =>
+    (maker.kind === 'Release' ? sourcesOf(maker) : sourcesNamedIn(maker)).flatMap((source) => {
+      const origin = originOf(source);
+      return origin === undefined
+        ? []
+        : hasAddress(source)
+          ? origin
+          : `${maker.metadata.namespace ?? ''} ${origin}`;
+    }),
+  );
+}
+
+/** An address can stand in a generator, in the values or in the template. */
+function sourcesNamedIn({ spec }: ReleaseSet): Source[] {
+  const urls = new Set(JSON.stringify(spec).match(/(?<=")(?:\w+:\/\/|[\w.-]+@)[^"\\\s]+(?=")/g));
+  return [...urls].map((url) => (url.startsWith('oci://') ? { oci: { url } } : { git: { url } }));
+}
+
+export function sharesRepository(one: Maker, other: Maker): boolean {
+  return originsOf(one).some((origin) => originsOf(other).includes(origin));
+}
+
+/** The Releases and sets of a cluster, and who has made whom. It goes by labels, which only decide who is asked. */
+export class Families {
+  readonly #makers = new Map<string, Maker>();
+
+  constructor(makers: readonly Maker[]) {
+    for (const one of makers) this.#makers.set(`${one.kind} ${labelsOf(storeKey(one))}`, one);
+  }
+
+  find(object: KubeObject): Maker | undefined {
+    return this.#makers.get(`${object.kind} ${labelsOf(storeKey(object))}`);
+  }
+
+  /** The one that has made it, then the maker of that one, and so on. */
+  ancestorsOf(child: Maker): Maker[] {
+    const line = new Set([this.find(child) ?? child]);
+    for (const { metadata } of line) {
+      const ofSet = this.#makers.get(
+        `ReleaseSet ${metadata.namespace ?? ''}/${metadata.labels?.[SET_LABEL] ?? ''}`,
+      );
+      const maker = ofSet ?? this.#makers.get(`Release ${labelledOwner({ metadata })}`);
+      if (maker !== undefined) line.add(maker);
+    }
+    return [...line].slice(1);
+  }
+
+  /** Those that a change of this Release may have changed too: of its namespace, its repository or its family, and all that these make. */
+  near(release: Release): Maker[] {
+    const family = new Set([release, ...this.ancestorsOf(release)].map(({ metadata }) => metadata.uid));
+    const isRelated = (one: Maker): boolean => family.has(one.metadata.uid) || sharesRepository(one, release);
+    return [...this.#makers.values()].filter(
+      (one) =>
+        one.metadata.deletionTimestamp === undefined &&
+        (one.metadata.namespace === release.metadata.namespace ||
+          isRelated(one) ||
+          this.ancestorsOf(one).some(isRelated)),
+    );
+  }
+
+  /** Those that have made any of these. */
+  makersOf(children: readonly Maker[]): Set<Maker> {
+    return new Set(children.flatMap((child) => this.ancestorsOf(child)));
+  }
+}
+
+const BEFORE_OBJECTS: ReadonlySet<string | undefined> = new Set(['Source', 'Render', 'Order', 'Cluster']);
+
+/** Whether a Release has applied all that it has last read. It then wants no object of another one. */
+export function isSettled({ metadata, spec, status = {} }: Release): boolean {
+  const { lastAttempted, lastSuccessful, conditions, attempt } = status;
+  const applied = conditionOf(conditions, 'Applied');
+  return (
+    applied?.reason === 'Applied' &&
+    applied.observedGeneration === metadata.generation &&
+    conditionOf(conditions, 'Ready')?.reason !== 'Suspended' &&
+    (spec.pin ?? attempt) === undefined &&
+    lastAttempted?.renderRef === lastSuccessful?.renderRef &&
+    !BEFORE_OBJECTS.has(lastAttempted?.failure?.stage)
+  );
+}
+
+/** Whether it runs an earlier version on purpose. */
+export function hasGoneBack({ spec, status }: Release): boolean {
+  return (
+    spec.pin !== undefined || status?.rollout?.state === 'RolledBack' || status?.attempt?.kind === 'Rollback'
+  );
+}
+
+/** When its spec was last written, in milliseconds since the epoch. */
+export function writtenAt(maker: Maker): number {
+  const times = managedFieldsOf(maker).flatMap(({ time, fieldsV1 }) =>
+    fieldsV1?.['f:spec'] === undefined ? [] : time,
+  );
+  return Math.max(...[maker.metadata.creationTimestamp, ...times].map((time = '') => Date.parse(time) || 0));
+}
+
+/** When the input of one that cannot answer has last changed; Infinity if its status does not show a failure or a hold yet. */
+export function changedAt(maker: Maker): number {
+  const ready = conditionOf(maker.status?.conditions, 'Ready');
+  const { failure, at } = (maker.kind === 'Release' ? maker.status?.lastAttempted : undefined) ?? {};
+  const isKnown = ready?.status === 'False' || ready?.reason === 'Pinned';
+  const since = failure === undefined ? ready?.lastTransitionTime : at;
+  return isKnown ? Math.max(writtenAt(maker), Date.parse(since ?? '') || 0) : Infinity;
+}
+
+/** The commits or digests in a revision such as `main@sha1:…`: that of the source, then that of the values. */
+export function commitsIn(revision = ''): string[] {
+  return revision.match(/(?<=sha(?:1|256):)[\da-f]{40,64}/g) ?? [];
+}
+
+/** A Release of another namespace is not named. */
+export function asNeighbor({ kind, metadata }: KubeObject, asker: Pick<Release, 'metadata'>): Neighbor {
+  const isNear = metadata.namespace === asker.metadata.namespace;
+  return {
+    uid: metadata.uid ?? '',
+    name: isNear ? `the ${kind} ${metadata.name}` : `a ${kind} of another namespace`,
+  };
+}

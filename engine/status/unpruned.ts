@@ -1,0 +1,39 @@
+import type { InventoryEntry } from '../../api/inventory.ts';
+import { MAX_UNPRUNED } from '../../api/limits.ts';
+import { describe } from '../../api/object.ts';
+import type { Release, ReleaseStatus } from '../../api/release.ts';
+import { count } from '../../api/text.ts';
+
+export type Unpruned = NonNullable<ReleaseStatus['unpruned']>;
+
+/** What the status says about the entries that wait; undefined if there are none. Those that a user can end come first. */
+export function unprunedOf(entries: readonly InventoryEntry[]): Unpruned | undefined {
+  const all = entries.flatMap((entry) => {
+    const { heir: _, ...wait } = entry.leaving?.wait ?? {};
+    return 'for' in wait ? [{ object: describe(entry), ...wait }] : [];
+  }) as Unpruned['objects'];
+  all.sort((a, b) => Number(waitsForUser(b)) - Number(waitsForUser(a)) || (a.object < b.object ? -1 : 1));
+  return all.length === 0 ? undefined : { count: all.length, objects: all.slice(0, MAX_UNPRUNED) };
+}
+
+/** Whether `release prune` without names deletes the object. */
+export function waitsForUser(wait: { for: string } | undefined): boolean {
+  return wait?.for === 'Answer' || wait?.for === 'Confirmation';
+}
+
+/** A line for each object that waits, and the command that ends the wait. */
+export function unprunedLines({
+  metadata: { name, namespace = '' },
+  status,
+}: Pick<Release, 'metadata' | 'status'>): string[] {
+  const { count: total = 0, objects = [] } = status?.unpruned ?? {};
+  const command = `kubectl convoy release prune ${name} -n ${namespace}${status?.local === undefined ? '' : ' --local'}`;
+  return [
+    ...objects.map(
+      ({ object, why, until }) =>
+        `${object} waits${until === undefined ? '' : ` until ${until.replace(/\.\d+/, '')}`}: ${why}`,
+    ),
+    ...(total > objects.length ? [`and ${count(total - objects.length, 'more object')}`] : []),
+    ...(objects.some(waitsForUser) ? [`if nobody needs them, delete them now: ${command}`] : []),
+  ];
+}
