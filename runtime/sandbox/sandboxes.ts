@@ -13,6 +13,8 @@ export interface SandboxesOptions extends SandboxLimits {
   idleMs: number;
   /** How much longer the last process waits. */
   lingerMs?: number;
+  /** Default: those of the machine. */
+  cores?: number;
   guard?: MemoryGuard | undefined;
 }
 
@@ -78,7 +80,7 @@ export class Sandboxes<Job, Result> {
     for (;;) {
       const idle = [...this.#idle.keys()].findLast(({ isOver }) => !isOver);
       const isServed = this.#busy.values().some((one) => one === group);
-      const hasCore = this.#busy.size + 1 < availableParallelism();
+      const hasCore = this.#busy.size + 1 < (this.#options.cores ?? availableParallelism());
       const helpsMs = this.#startedMs + (isServed || !hasCore ? WARM_MS : START_MS);
       const sinceMs = hasCore ? askedMs : Math.max(askedMs, this.#freedMs);
       const waitMs = Math.max(sinceMs + START_MS, helpsMs) - performance.now();

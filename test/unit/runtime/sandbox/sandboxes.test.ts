@@ -103,10 +103,11 @@ test('short jobs wait for a process instead of starting more', async () => {
 });
 
 test.each([
-  ['its own group waits for it', 'one', 1],
-  ['another group gets its own', 'other', 2],
-])('while a process is new, %s', async (_, group, processes) => {
-  const made = sandboxes();
+  ['its own group waits for it', 'one', 4, 1],
+  ['another group gets its own', 'other', 4, 2],
+  ['another group waits too if no core is free', 'other', 2, 1],
+])('while a process is new, %s', async (_, group, cores, processes) => {
+  const made = sandboxes({ cores });
   vi.useFakeTimers({ toFake: ['performance'] });
   const running = Promise.all([pidOf(made, 'one', 1_500), pidOf(made, group)]);
   await setImmediate();
