@@ -53,7 +53,7 @@ export type Verdict =
 type Leaving = ObjectKey & Pick<InventoryEntry, 'uid' | 'leaving' | 'handedOver'>;
 
 /**
- * Decides whether an object that has left a Release may go now (docs/reference/deletion.md). Prunes, deletions, sets and `release diff`
+ * Decides whether an object that has left a Release may go now (docs/reference/deletion.md, "Prune and deletion"). Prunes, deletions, sets and `release diff`
  * all ask here. What is never deleted depends on the live object, and is in reasonToLeave.
  */
 export function mayGoNow(entry: Leaving, situation: Situation): Verdict {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { APPROVE_PRUNE, PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import { DEFAULTS, PRUNE_WAIT_MS } from '../../api/limits.ts';
-import { keyOf } from '../../api/object.ts';
+import { GROUP } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { allowed } from '../fleet/evidence/budget.ts';
@@ -89,7 +89,12 @@ export function decidePrune(
       limitMs: PRUNE_WAIT_MS,
       now: now.getTime(),
     };
-    return mayGoNow(keyOf(orphan), { ...situation, answersFor: () => ({ silent }) }).is === 'go';
+    return (
+      mayGoNow(
+        { group: GROUP, kind: 'Release', namespace: metadata.namespace ?? '', name: orphan.metadata.name },
+        { ...situation, answersFor: () => ({ silent }) },
+      ).is === 'go'
+    );
   });
   if (going.length < due.length) kept.heldBy = [...new Set(heirs.flatMap((one) => one?.metadata.name ?? []))];
   const recorded = new Set(prunes.flatMap(({ uids }) => uids));

@@ -9,7 +9,7 @@ import { deadlineMsOf } from '../rollout/rollout.ts';
 
 /**
  * The health of a render, which is not healthy before `stableFor` after its apply: pods may take a changed ConfigMap later
- * (docs/reference/health.md). This wait ends at the deadline, so that it fails no rollout.
+ * (docs/reference/health.md, "Healthy for long enough"). This wait ends at the deadline, so that it fails no rollout.
  * @param now in milliseconds since the epoch
  */
 export function settledHealth(

@@ -20,7 +20,8 @@ export function endingTypes(
     hints: [
       `save them: ${all} > saved.yaml`,
       `let them go: kubectl patch -f saved.yaml --type merge -p '{"metadata":{"finalizers":null}}'`,
-      'then run kubectl convoy install, and apply your Releases again: they adopt what is running',
+      'install again: kubectl convoy install',
+      'then apply your Releases again: they adopt what is running',
     ],
   };
 }

@@ -1,5 +1,6 @@
 import { hash, randomUUID } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
+import { ADOPTION_POLICY } from '../../../api/annotations.ts';
 import type { Cluster } from '../../../api/cluster.ts';
 import { RESOURCES } from '../../../api/group.ts';
 import { keyOf, keyString, type KubeObject, storeKey } from '../../../api/object.ts';
@@ -41,7 +42,9 @@ export function wishesOf({
   objects: readonly KubeObject[];
 }): Wishes {
   const children = objects.filter((object) => isRelease(keyOf(object)) || isSet(keyOf(object)));
-  return { renderRef, keys: new Set(objects.map((object) => keyString(keyOf(object)))), children };
+  // Such a manifest asks for a new object, and waits until the old one is gone.
+  const wanted = objects.filter(({ metadata }) => metadata.annotations?.[ADOPTION_POLICY] !== 'Never');
+  return { renderRef, keys: new Set(wanted.map((object) => keyString(keyOf(object)))), children };
 }
 
 /** Many Releases ask about one commit at about the same time. */

@@ -89,3 +89,14 @@ test('A ConfigMap stays for as long as a workload names it', async () => {
   await releases.inline(sourceOf(own('app')));
   await releases.untilGone('configmaps', 'spare');
 });
+
+test('A Release that never adopts gets a new object', LONG_ONLY, async () => {
+  await install(ALL);
+  const before = await releases.find('configmaps/spare');
+  const metadata = { name: 'spare', annotations: { 'convoy.kumodo.io/adoption-policy': 'Never' } };
+  await releases.create({ source: { inline: sourceOf({ ...own('spare'), metadata }) } }, { name: 'other' });
+  await releases.ready('OwnershipConflict', 'other');
+  await releases.inline(sourceOf(own('app')));
+  await releases.ready('Applied', 'other');
+  expect((await releases.find('configmaps/spare'))?.metadata.uid).not.toBe(before?.metadata.uid);
+});

@@ -199,7 +199,7 @@ test('A very long error keeps its start', async () => {
 });
 
 test('A patch gets a warning if its target matches no object at the time of the patch', async () => {
-  const patch = '[{op: add, path: /data/a, value: b}]';
+  const patch = '- {op: add, path: /data/a, value: b}';
   const patches = [{ name: 'w.b' }, { name: 'live-web' }, { kind: 'Secret' }].map((target) => ({
     target,
     patch,
