@@ -53,7 +53,7 @@ export function isShipped({ name, labels }: ObjectMeta): boolean {
 
 /**
  * Whether a Release uses rule sets at all. A rollout that an older version has begun without them goes on so while it could be rolled
- * back, because an upgrade must not cause that (docs/operation/compatibility.md, "Upgrade notes").
+ * back, because an upgrade must not cause that (docs/operation/upgrade-notes.md, "Health and rollouts").
  */
 export function usesRuleSets({ spec, status = {} }: Release): boolean {
   if (spec.healthAssessment === undefined) return false;
