@@ -32,6 +32,7 @@ import {
 import { createNamespace, wantedNamespace } from '../../apply/targetNamespace.ts';
 import { childrenOf } from './applying/children.ts';
 import { handOver } from './applying/handOver.ts';
+import { nameQuotaHolders } from './applying/holders.ts';
 import { applyAhead } from './applying/ahead.ts';
 import { uncheckedBefore, untilChecked } from './applying/unchecked.ts';
 import { keepLastApplied, unmetDependencies } from './applying/dependencies.ts';
@@ -52,6 +53,7 @@ export async function sync(rolling: Rolling, decided: Decided): Promise<Synced> 
   const prepared = merged(decided, await prepare(rolling, decided));
   const done: Synced =
     prepared.stop === undefined ? merged(prepared, await applyAndJudge(rolling, prepared)) : prepared;
+  if (done.stop?.reason === 'Retrying') nameQuotaHolders(done.stop, current);
   if (done.stop !== undefined) await hooks.failed(done.stop);
   return done.apply === 'render' ? { ...done, ...(await testRollback(run, current, done)) } : done;
 }

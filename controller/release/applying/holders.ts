@@ -43,7 +43,7 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
     return new Halt(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
   }
   const [first] = staying;
-  if (first === undefined) return withQuotaHolders(stop, current, errors);
+  if (first === undefined) return stop;
   // After a rollback, a deleted one would come back at once.
   const advice =
     release.spec.syncPolicy?.prune?.orphaned === true && current.purpose !== 'Rollback' && first.kept !== true
@@ -64,9 +64,11 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
 }
 
 /** After a rename, the old object takes the place that the new one needs, and is pruned only after that exists. */
-function withQuotaHolders(stop: Halt, { inventory, plan }: CurrentRender, errors: readonly unknown[]): Halt {
-  const full = stop.refused.filter(
-    (_, index) => errors[index] instanceof ApiError && errors[index].serverMessage.includes('exceeded quota'),
+export function nameQuotaHolders(stop: Halt, { inventory, plan }: CurrentRender): void {
+  const refusals = stop.message.split('\n').filter((line) => line.includes('exceeded quota'));
+  if (refusals.length === 0) return;
+  const full = objectsOfPlan(plan).flatMap(({ key }) =>
+    refusals.some((line) => line.includes(`${describe(key)}:`)) ? key : [],
   );
   const old = redundantEntries(inventory, plan).filter(
     ({ kind, namespace, uid }) =>
@@ -78,7 +80,6 @@ function withQuotaHolders(stop: Halt, { inventory, plan }: CurrentRender, errors
       (text) =>
         `${text}\n${names} has left the source, and counts against the quota until the new version is applied – if it is not needed, delete it now`,
     );
-  return stop;
 }
 
 /**

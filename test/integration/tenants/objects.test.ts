@@ -104,10 +104,7 @@ const attacks: [string, (neighbour: string) => object, RegExp][] = [
   ],
 ];
 
-test.each(attacks)('a Release cannot %s', async (_, specFor, why) => {
-  await platform.refuses(specFor(platform.neighbour), why);
-});
-
+// It comes first: the later tests leave Releases that cannot be rendered, and a deletion would wait for their answer.
 test('a hook that was refused blocks neither the next version nor the deletion', async () => {
   const hookIn = (namespace: string) => {
     const metadata = { name: 'hook', namespace, annotations: { 'convoy.kumodo.io/hook': 'postSync' } };
@@ -121,6 +118,10 @@ test('a hook that was refused blocks neither the next version nor the deletion',
   await platform.says('refused', /^HookFailed: .* in the namespace "default"/);
   await platform.mallory.must('DELETE', `${path}/refused`);
   await platform.admin.waitForGone(path, 'refused');
+});
+
+test.each(attacks)('a Release cannot %s', async (_, specFor, why) => {
+  await platform.refuses(specFor(platform.neighbour), why);
 });
 
 test('a Release cannot apply a render of another Release', async () => {

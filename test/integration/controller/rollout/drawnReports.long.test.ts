@@ -15,7 +15,8 @@ import { condition, useReleases } from '../fixture.ts';
 import { hookYaml } from '../hookObjects.ts';
 import { Incident, STEPS, whole } from './incident.ts';
 
-const releases = useReleases();
+// The Release `lower` is broken on purpose, and never says whether it wants an object.
+const releases = useReleases(['--prune-wait=1s']);
 
 const patch = (spec: object) => releases.patch({ spec });
 const kubectl = (...args: string[]) => releases.cluster.kubectl(...args, '-n', releases.namespace);
@@ -90,8 +91,7 @@ async function lies(incident: Incident, release: Release) {
       state.web !== wanted &&
       !incident.isManual &&
       ready?.reason !== 'RolledBack',
-    'a pin is not applied':
-      release.spec.pin?.history === 1 && state.web !== 1 && ready?.reason !== 'WaitingForClusterWave',
+    'a pin is not applied': release.spec.pin?.history === 1 && state.web !== 1,
     'the controller has failed': ready?.reason === 'UnexpectedError',
   };
   return Object.entries(said).flatMap(([lie, is]) => (is ? lie : []));
