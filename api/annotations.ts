@@ -56,6 +56,8 @@ export const APPROVE_PRUNE = `${PREFIX}approve-prune`;
 // Annotations on a Fleet.
 /** Who last changed its version or mode. */
 export const EDITED_BY = `${PREFIX}edited-by`;
+/** On a Fleet: the decisions in its status, which a restore may leave out. */
+export const FLEET_CHECKPOINT = `${PREFIX}checkpoint`;
 /** Why. */
 export const EDIT_REASON = `${PREFIX}reason`;
 

@@ -95,6 +95,12 @@ const spec = object('Objects of the Release.', {
       },
     ),
   ),
+  checkpoint: optional(
+    string(
+      'Only in shard 0: the part of the status that cannot be observed again, and the pin, as JSON. A Release without a status continues from it.',
+      1024 * 1024,
+    ),
+  ),
   entries: list('The objects in this shard.', entry, { maxItems: ENTRIES_PER_SHARD }),
 });
 

@@ -228,7 +228,7 @@ const pin = object(
   'A stored render to apply instead of the current one of the source.',
   {
     renderRef: optional(digest('Digest of the render.')),
-    history: optional(integer('Number of the render in status.history.', { minimum: 1 })),
+    history: optional(integer('Number of the render in status.history.')),
     reason: optional(string('Why the Release is pinned.', 1024)),
   },
   { rules: [exactlyOne(['renderRef', 'history'], 'set exactly one of renderRef and history')] },

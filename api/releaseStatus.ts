@@ -212,7 +212,9 @@ const job = object('A finished Job of one render.', {
 });
 
 const historyEntry = object('A render that was applied.', {
-  number: integer('Number of the render, starting at 1.', { minimum: 1 }),
+  number: integer(
+    'Number of the render, starting at 1. The number 0 is for the objects as they were before a takeover.',
+  ),
   renderRef: renderRef(),
   revision: revision(),
   appliedAt: time('When the render was applied.'),
@@ -278,6 +280,12 @@ const chartRender = object('A render of the chart.', {
       minimum: 4,
     }),
   ),
+  installation: optional(string('The namespace and the release name, as `namespace/name`.', 317)),
+  helmRevision: optional(
+    integer("The number of Helm's last record at the takeover, if it is higher than `revision`."),
+  ),
+  hasInstallHooks: optional(boolean('The chart has hooks that run at an install, but not at an upgrade.')),
+  lost: optional(boolean('Its target was replaced by an empty one.')),
   superseded: optional(
     boolean('Another input has begun since, so that going back to this one is an upgrade.'),
   ),
@@ -310,6 +318,9 @@ const chartRender = object('A render of the chart.', {
 
 const chart = object('How the chart was rendered. It is rendered once for each input.', {
   revision: integer('The highest `.Release.Revision` so far.', { minimum: 1 }),
+  installing: optional(
+    string('The installation whose install was the last to begin, until an upgrade begins.', 317),
+  ),
   rerender: optional(requestId('The last sync request that asked to render the chart again.')),
   dependencies: optional(
     list(
@@ -426,6 +437,13 @@ export const releaseStatus = object('Observed state of the Release; written only
     }),
   ),
   chart: optional(chart),
+  target: optional(
+    object('Only with a chart, hooks or Jobs: by what Convoy recognizes a target that was rebuilt.', {
+      namespace: string('The namespace of the objects.', 63),
+      id: optional(digest('Digest of its UID; absent if Convoy may not read it.')),
+      of: optional(string('`kube-system`, if Convoy may only read the UID of that Namespace.', 63)),
+    }),
+  ),
   lastSuccessful: optional(object('The last render that was applied completely.', record)),
   lastHealthy: optional(object('The last render that was healthy; a rollback applies it again.', record)),
   probation: optional(
@@ -475,7 +493,7 @@ export const releaseStatus = object('Observed state of the Release; written only
   pin: optional(
     object('The pin that is applied; absent if spec.pin is not set.', {
       renderRef: renderRef(),
-      history: optional(integer('The number in status.history that spec.pin selects.', { minimum: 1 })),
+      history: optional(integer('The number in status.history that spec.pin selects.')),
     }),
   ),
   notRestored: optional(

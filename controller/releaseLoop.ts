@@ -1,3 +1,4 @@
+import { labelsOf } from '../api/ownership.ts';
 import { FINALIZER } from '../api/annotations.ts';
 import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
@@ -15,7 +16,7 @@ import { warnOfFight } from './release/outcome/events.ts';
 import { failureOf } from './release/outcome/failure.ts';
 import { isAssessed } from './release/health/health.ts';
 import { reconcile } from './release/reconcile.ts';
-import { isRestored } from './release/start/restored.ts';
+import { isGenerated, isRestored, mayInherit } from './release/start/restored.ts';
 import { UNANSWERED_MS } from './release/outcome/result.ts';
 import type { Services } from './run/services.ts';
 import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
@@ -41,6 +42,9 @@ const LIGHT_WEIGHT = 1 / 32;
 
 /** A system time that is further ahead was set, or the machine was suspended (ms). */
 const SET_MS = 1_000;
+
+/** For this long, the records of a Release that was deleted without its finalizer wait for one of the same name. */
+const RETURNS_WITHIN_MS = 10_000;
 
 export interface ReleaseLoopOptions {
   queue: ReconcileLoop<Release>;
@@ -70,7 +74,7 @@ export class ReleaseLoop {
   /** Number of Releases in this shard. */
   #count = 0;
   /** Deleted Releases that may have left an inventory behind, by UID. */
-  readonly #gone = new Map<string, InventoryOwner>();
+  readonly #gone = new Map<string, InventoryOwner & { keptUntilMs: number; isForgotten?: true }>();
   readonly #latest = new LatestReleases();
   /** Releases whose render was small at the last reconcile. */
   readonly #light = new Set<string>();
@@ -171,7 +175,7 @@ export class ReleaseLoop {
     this.#services.rules.forget(key);
     this.#services.clusterWaves.forget(key);
     const { namespace = '', name, uid = '' } = release.metadata;
-    this.#forget({ namespace, name, uid });
+    this.#forget({ namespace, name, uid }, { mayReturn: isGenerated(release) });
   }
 
   #learn(release: Release): void {
@@ -216,15 +220,16 @@ export class ReleaseLoop {
     const release = this.#releases.get(storeKey(owner));
     // Its finalizer would block the deletion of its Namespace.
     if (isEnding && release === undefined && this.#releases.hasSynced && holdsTheRest(this.#shard))
-      this.#forget(owner);
+      this.#forget(owner, { mayReturn: true });
     if (release === undefined || release.metadata.deletionTimestamp !== undefined) return;
     if (!holdsRelease(this.#shard, release)) return;
     this.#queue.add(storeKey(release));
   }
 
-  /** Cleans up in the work queue, so that no reconcile of the Release runs at the same time. */
-  #forget(release: InventoryOwner): void {
-    this.#gone.set(release.uid, release);
+  /** Cleans up in the work queue, so that no reconcile of the Release runs at the same time. @param mayReturn its parent or an import may be about to create it again */
+  #forget(release: InventoryOwner, { mayReturn = false } = {}): void {
+    const keptUntilMs = mayReturn ? performance.now() + RETURNS_WITHIN_MS : 0;
+    if (!this.#gone.has(release.uid)) this.#gone.set(release.uid, { ...release, keptUntilMs });
     this.#queue.add(storeKey(release));
   }
 
@@ -244,9 +249,19 @@ export class ReleaseLoop {
     const { home, log, inventories, metrics } = this.#services;
     const gone = [...this.#gone.values()].filter((owner) => storeKey(owner) === key);
     for (const release of gone) {
-      this.#forgetInAll(key);
-      inventories.forget(release.uid);
-      metrics.drifted(key, 0);
+      if (release.isForgotten !== true) {
+        this.#forgetInAll(key);
+        inventories.forget(release.uid);
+        metrics.drifted(key, 0);
+        release.isForgotten = true;
+      }
+      const namesake = this.#releases.get(key);
+      const isAwaited =
+        namesake === undefined ? performance.now() < release.keptUntilMs : mayInherit(namesake);
+      if (isAwaited && inventories.labelled(labelsOf(key)).some(({ uid }) => uid === release.uid)) {
+        this.#queue.add(key, RETURNS_WITHIN_MS);
+        continue;
+      }
       const shards = await removeAbandoned(home.client, release);
       if (shards > 0)
         log.warn(

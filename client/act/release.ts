@@ -4,6 +4,7 @@ import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { isOfTool } from '../../engine/drift/takeOver.ts';
+import { versionZeroOf } from '../../engine/rollout/renders.ts';
 import type { Pin, Release } from '../../api/release.ts';
 import { unless } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../base/problem.ts';
@@ -37,7 +38,7 @@ export async function pinRelease(
   const pin = pinOf(named, reason);
   if (isDeepStrictEqual(pin, release.spec.pin) && release.metadata.annotations?.[ROLLBACK_PIN] === undefined)
     return { release, named, wasAlready: true };
-  const change = { pin: { history: null, renderRef: null, ...pin } };
+  const change = { pin: { history: null, ...pin } };
   return {
     release: await changeRelease(session, release, change),
     named,
@@ -125,11 +126,15 @@ export async function findHeld(session: Session, release: Release, reference: Re
   const held = store?.held ?? [];
   const named = resolveReference(reference, release, held);
   if (store === undefined || held.includes(named.renderRef)) return named;
-  const kept = held.length > 0 ? 'secrets' : await controllerStore(session);
+  // Version 0 is in Secrets with any store.
+  const kept = held.some((ref) => ref !== versionZeroOf(release.status))
+    ? 'secrets'
+    : await controllerStore(session);
   if (kept === 'secrets' || kept === 'none') throw await store.absent(named);
   return named;
 }
 
-export function pinOf({ renderRef, number }: Named, reason: string): Pin {
-  return number === undefined ? { renderRef, reason } : { history: number, reason };
+/** By digest, since a number means nothing without the status. */
+export function pinOf({ renderRef }: Named, reason: string): Pin {
+  return { renderRef, reason };
 }

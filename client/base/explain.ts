@@ -10,6 +10,7 @@ import {
   UNTRUSTED,
 } from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from './problem.ts';
+import { CONTROLLER_USER, SILENT_WEBHOOK } from '../../engine/admission/registration.ts';
 
 /** If this variable is set, the stack of an error is printed, too. */
 export const DEBUG = 'CONVOY_DEBUG';
@@ -57,6 +58,15 @@ function apiProblem(error: ApiError): CliProblem {
       cause: error,
     });
   }
+  if (SILENT_WEBHOOK.test(error.serverMessage))
+    return new CliProblem('the webhook of Convoy does not answer, so nothing was changed', {
+      why: [error.serverMessage],
+      hints: [
+        'to find the cause: kubectl convoy doctor',
+        `in an incident, a cluster administrator can repeat this command as the controller, whose writes skip the webhook: add --as ${CONTROLLER_USER}`,
+      ],
+      cause: error,
+    });
   return new CliProblem('the API server rejected the request', {
     why: [error.serverMessage],
     hints: STATUS_HINTS[error.status]?.(error) ?? [],

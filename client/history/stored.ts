@@ -45,7 +45,7 @@ export interface Named {
 const DIGEST = /^sha256:[0-9a-f]{6,64}$/;
 const WHOLE_DIGEST = 'sha256:'.length + 64;
 /** Longer numbers cannot be in a history. */
-const NUMBER = /^[1-9]\d{0,8}$/;
+const NUMBER = /^(?:0|[1-9]\d{0,8})$/;
 
 /**
  * @param where the flag or word before the value, for messages

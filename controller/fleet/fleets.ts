@@ -15,6 +15,7 @@ import type { FleetView } from '../base/fleetMetrics.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
 import type { FleetCatalogue } from './catalogue.ts';
+import { syncCheckpoint } from './checkpoint.ts';
 import { MemberExpressions } from './expressions.ts';
 import { Freshness } from './freshness.ts';
 import { MemberRules } from './memberRules.ts';
@@ -194,7 +195,15 @@ export class Fleets {
   async #reconcile(fleet: Fleet, { key, signal }: Turn): Promise<Requeue> {
     const known = this.#knownOf(key, fleet);
     const [{ lastMs }, { isFresh }] = [known, known.freshness];
-    const source = this.#hasLists() && known.written.areSeen ? await this.#sources.of(fleet) : undefined;
+    const isCurrent = this.#hasLists() && known.written.areSeen;
+    const written =
+      isCurrent && (await syncCheckpoint(this.#services.home.client, fleet, this.#records.rolloutOf(fleet)));
+    if (written) {
+      known.written.wrote(written);
+      known.isBusy = true;
+      return { isPostponed: true, requeueAfterMs: APART_MS };
+    }
+    const source = isCurrent ? await this.#sources.of(fleet) : undefined;
     const seen =
       source &&
       ('reason' in source

@@ -19,6 +19,7 @@ import {
 } from '../../engine/hooks/sync.ts';
 import { isUnpinned } from '../../engine/status/attempt.ts';
 import { lacksPostInstall, passedFor } from '../../engine/status/chartStatus.ts';
+import { isTargetEmpty } from '../../engine/status/installation.ts';
 import { Halt, renderFailed } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { endHooks } from './hookJob.ts';
@@ -337,10 +338,15 @@ export class LifecycleHooks {
     return due.next === 'passed';
   }
 
-  /** The hooks of a chart run once for each install or upgrade. A pin is a rollback. */
+  /** The hooks of a chart run once for each install or upgrade. A pin is a rollback, or the install of a rebuilt target. */
   #isWanted({ phase, chart }: Hook): boolean {
     const { spec, status = {} } = this.#run.release;
     if (chart === undefined) return true;
+    if (spec.pin !== undefined && isTargetEmpty(status))
+      return (
+        !isRollbackPhase(phase) &&
+        helmPhasesOf(chart.object).includes(phase === 'preSync' ? 'pre-install' : 'post-install')
+      );
     if (spec.pin !== undefined) return isRollbackPhase(phase) && isGoingBack(status, this.#wanted.renderRef);
     const render = this.#current.rendered.chart;
     return (

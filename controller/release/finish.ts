@@ -7,6 +7,7 @@ import type { Halt } from '../base/halt.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { namespacesReady } from '../waves/waits.ts';
 import { nextQuestionAt } from './asking/verdicts.ts';
+import { storeCheckpoint } from './checkpoint.ts';
 import { announce } from './outcome/events.ts';
 import { type Found, earliest } from './outcome/found.ts';
 import { redact } from './outcome/redact.ts';
@@ -25,7 +26,12 @@ export async function finish(run: ReleaseRun, read: Release, found: Found): Prom
     await redact(run, found.stop, rendersToKeep(read, statusOf(stored.release, progress, now)));
     wakeWhenNamespacesExist(run, found.stop);
   }
-  const { status, news, dueAt } = withNews(stored.release, statusOf(stored.release, progress, now), now);
+  const {
+    status: next,
+    news,
+    dueAt,
+  } = withNews(stored.release, statusOf(stored.release, progress, now), now);
+  const { status, writeAt } = await storeCheckpoint(run, next, found);
   await stored.write(status);
   services.notifier.send(stored.release, news);
   services.notifier.sendCommits(stored.release, status.commits);
@@ -49,7 +55,7 @@ export async function finish(run: ReleaseRun, read: Release, found: Found): Prom
     typeof found.health === 'object' ? found.health.settlesAt : undefined,
     nextQuestionAt(found.waiting ?? [], now.getTime()),
   );
-  return { ...resultOf(read, { ...found, requeueAt }, now.getTime()), release: stored.release };
+  return { ...resultOf(read, { ...found, requeueAt, writeAt }, now.getTime()), release: stored.release };
 }
 
 /** Objects that were rejected because their Namespace does not exist are applied as soon as it does. */

@@ -13,7 +13,8 @@ import { InventoryStore } from '../store/inventory.ts';
 import { warnOfRender } from './outcome/events.ts';
 import { type Findings, stopped } from './outcome/found.ts';
 import { judgePods, workloadsOf } from './health/probation.ts';
-import { loadPinned, planRender, renderSource, type WantedRender } from './rendering/render.ts';
+import { loadPinned, planRender, type WantedRender } from './rendering/render.ts';
+import { refusePinAsInstall, renderForTarget } from './rendering/install.ts';
 import { readSource } from './rendering/source.ts';
 
 /** Maximum number of objects or fields that a message names. */
@@ -52,7 +53,7 @@ export async function renderRelease(given: ReleaseRun, request: SyncRequest | un
     }));
     outage = problem && haltOf(problem);
     run = await withFoundType(run, content.type);
-    return await renderSource({ ...run, release: asType(run.release, content.type) }, content, request);
+    return await renderForTarget({ ...run, release: asType(run.release, content.type) }, content, request);
   };
   try {
     const { rendered, revision, ...origin } = await (pin === undefined
@@ -62,6 +63,7 @@ export async function renderRelease(given: ReleaseRun, request: SyncRequest | un
       render: { renderRef: rendered.renderRef, revision },
       isLight: isLight(rendered),
     });
+    if (pin !== undefined) refusePinAsInstall(run, rendered.renderRef, request);
     const plan = planRender(rendered, run.release);
     refuseOutside(services.target, plan);
     warnOfRender(run, rendered, plan);

@@ -29,7 +29,7 @@ type RolledBack = Applied & Findings<'attempt' | 'rollout' | 'requestResult' | '
 export async function rollBack(rolling: Rolling, before: Found): Promise<RolledBack> {
   const { run, hooks } = rolling;
   const { rollout } = before;
-  const to = before.healthy ?? run.release.status?.lastHealthy;
+  const to = before.healthy ?? run.stored.release.status?.lastHealthy;
   const why = failureOf(run.release, rollout) ?? '';
   const result = { requestResult: `RolledBack: ${why}`, rolloutFailure: why };
   const attempt = to && (await storeRollback(rolling, to.renderRef, { ...before, ...result }));

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Release, Attempt } from '../../api/release.ts';
+import type { KubeObject } from '../../api/object.ts';
+import type { Release, Attempt, JobRecord } from '../../api/release.ts';
 import { count, firstLines } from '../../api/text.ts';
 import { hasSyncJobFailed, isOfArgo } from '../../engine/hooks/argoHooks.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
@@ -33,6 +34,8 @@ import { createNamespace, wantedNamespace } from '../../apply/targetNamespace.ts
 import { childrenOf } from './applying/children.ts';
 import { handOver } from './applying/handOver.ts';
 import { nameQuotaHolders } from './applying/holders.ts';
+import { recordTakeover } from './applying/versionZero.ts';
+import { makeRoomFor } from './rendering/room.ts';
 import { applyAhead } from './applying/ahead.ts';
 import { uncheckedBefore, untilChecked } from './applying/unchecked.ts';
 import { keepLastApplied, unmetDependencies } from './applying/dependencies.ts';
@@ -52,8 +55,13 @@ export async function sync(rolling: Rolling, decided: Decided): Promise<Synced> 
   const { run, current, hooks } = rolling;
   const prepared = merged(decided, await prepare(rolling, decided));
   const done: Synced =
-    prepared.stop === undefined ? merged(prepared, await applyAndJudge(rolling, prepared)) : prepared;
-  if (done.stop?.reason === 'Retrying') nameQuotaHolders(done.stop, current);
+    prepared.stop === undefined
+      ? merged(prepared, await applyAndJudge({ ...rolling, jobs: prepared.jobs ?? rolling.jobs }, prepared))
+      : prepared;
+  if (done.stop?.reason === 'Retrying') {
+    nameQuotaHolders(done.stop, current);
+    await makeRoomFor(run, done.stop);
+  }
   if (done.stop !== undefined) await hooks.failed(done.stop);
   return done.apply === 'render' ? { ...done, ...(await testRollback(run, current, done)) } : done;
 }
@@ -80,9 +88,10 @@ async function prepare(rolling: Rolling, decided: Decided): Promise<Prepared> {
     const isSettled =
       attempt === undefined && conditionOf(release.status?.conditions, 'Ready')?.status === 'True';
     const made = !isSettled && (await createNamespace(services.target, release, { dryRun: false, signal }));
-    const isTested = await dryRun(rolling, attempt, store).catch((error: unknown) => {
+    const { isTested, jobs } = await dryRun(rolling, attempt, store).catch((error: unknown) => {
       throw made === 'unknown' ? withUnknownNamespace(haltOf(error), release) : error;
     });
+    if (jobs.length > 0) prepared.jobs = jobs;
     if (isTested) prepared.attempt = asTested(attempt);
     if (hooks.isDue) {
       await store();
@@ -236,20 +245,26 @@ async function assessApplied(
   return { ...health, ...(isProven && { healthy }), ...(await writeInventory(run, current)) };
 }
 
-/** @returns false if the dry run is repeated after the hooks */
+/** @returns `isTested`: false if the dry run is repeated after the hooks; `jobs`: see recordTakeover */
 async function dryRun(
   { run, current, hooks }: Rolling,
   attempt: Attempt | undefined,
   store: () => Promise<void>,
-): Promise<boolean> {
-  const options = { isForced: attempt?.request?.force === true, isSkipped: attempt?.dryRunPassed !== false };
+): Promise<{ isTested: boolean; jobs: JobRecord[] }> {
+  let foreign: KubeObject[] | undefined;
+  const options = {
+    isForced: attempt?.request?.force === true,
+    isSkipped: attempt?.dryRunPassed !== false,
+    onForeign: (tested: KubeObject[]) => void (foreign = tested),
+  };
   const testing = hooks.mayPrepare
     ? testBeforeHooks(run, current, options)
     : testRender(run, current, options).then(() => true);
-  if (await within(testing, LONG_TEST_MS)) return await testing;
-  for (const end of await Promise.allSettled([testing, store()]))
-    if (end.status === 'rejected') throw end.reason;
-  return await testing;
+  if (!(await within(testing, LONG_TEST_MS)))
+    for (const end of await Promise.allSettled([testing, store()]))
+      if (end.status === 'rejected') throw end.reason;
+  const isTested = await testing;
+  return { isTested, jobs: options.isSkipped ? [] : await recordTakeover(run, current, foreign) };
 }
 
 function asTested(attempt: Attempt | undefined): Attempt | undefined {

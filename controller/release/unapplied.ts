@@ -7,6 +7,8 @@ import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { HAS_CRASHED, inDoubt } from '../../engine/status/renderHealth.ts';
 import { KubeError, unless } from '../../kube/transport/errors.ts';
+import type { Halt } from '../base/halt.ts';
+import { keepLastApplied } from './applying/dependencies.ts';
 import { haltOf } from '../base/haltOf.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { WAITS_FOR_OTHERS } from '../observer/heirs.ts';
@@ -22,7 +24,7 @@ import { appliedObjects } from './rendering/listing.ts';
 import { lastApplied, loadEarlier, type Records, recordsOf } from './rendering/render.ts';
 import { settleStranded } from './stranded.ts';
 
-type Unapplied = Findings<'awaited' | 'health' | 'isOfEarlier' | 'inventory' | 'waiting' | 'writeAt'>;
+type Unapplied = Findings<'awaited' | 'health' | 'isOfEarlier' | 'inventory' | 'waiting' | 'records'>;
 
 /**
  * What other Releases have to know about one whose new version waits or is rejected: which objects it wants or gives up, and how healthy
@@ -39,10 +41,15 @@ export async function whileUnapplied(
   const unlessFailed = (error: unknown): Unapplied => unseen(run, error);
   const { awaited: before = [] } = run.release.status ?? {};
   const isChecked = current === undefined || stop.awaited !== undefined;
+  const corrected =
+    stop.reason === 'SourceFailed' && current === undefined
+      ? await correctDrift(run, stop).catch(unlessFailed)
+      : {};
   const isKnown = health !== undefined || !isAssessed(run.release);
   const bringsReleases =
     current && childrenOf(run, current).some((key) => current.inventory.get(key)?.uid === undefined);
   return {
+    ...corrected,
     ...(bringsReleases === true && { bringsReleases }),
     ...(!isChecked &&
       (await wanted(run, current, stop.reason === 'OwnershipConflict').catch((error: unknown) => ({
@@ -54,6 +61,20 @@ export async function whileUnapplied(
     ...(current && WAITS_FOR_OTHERS.has(stop.reason) && (await handOver(run, current))),
   };
 }
+
+/** The stored render stands in for the source. It proves no health, since its hooks are not looked at. */
+async function correctDrift(run: ReleaseRun, outage: Halt): Promise<Found> {
+  const { lastSuccessful, jobs = [], hooks = [] } = run.release.status ?? {};
+  // A hook of the next version may be changing the objects.
+  if (lastSuccessful === undefined || hooks.some(({ state }) => state === 'Running')) return {};
+  const { stop, ...kept } = await keepLastApplied(run, await recordsOf(run, undefined), jobs);
+  if (stop !== undefined) outage.reword((text) => `${text}\nnot all drift is corrected: ${stop.message}`);
+  const requeueAt = stop?.resume === 'retry' ? run.services.now().getTime() + RETRY_MS : undefined;
+  return { ...omit(kept, 'healthy', 'health', 'notRestored'), requeueAt };
+}
+
+/** The back-off of the Release is that of its source (ms). */
+const RETRY_MS = 10_000;
 
 /** Others go on while a suspended Release is healthy, so its health has to stay true. */
 export async function whileSuspended(run: ReleaseRun, clusters: Clusters): Promise<Found> {

@@ -92,7 +92,14 @@ export class Renderer {
     const kept = this.#cache.get(id);
     const edits = kept && (await input.edits?.(kept));
     const knowsEdits = (edits ?? []).every((edit) => kept?.edits?.includes(edit));
-    if (kept !== undefined && knowsEdits && isRecorded(kept, release) && hasScopes(kept, plain.scopes)) {
+    const isOfOldTarget = kept?.chart?.lost === true && chart.ignoresEdits !== true;
+    if (
+      kept !== undefined &&
+      knowsEdits &&
+      !isOfOldTarget &&
+      isRecorded(kept, release) &&
+      hasScopes(kept, plain.scopes)
+    ) {
       chart.hide(kept.secrets);
       kept.edits ??= edits;
       return kept;

@@ -4,7 +4,7 @@ import { FINALIZER } from '../../api/annotations.ts';
 import { API_VERSION, FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry, ReleaseInventory, ReleaseInventorySpec } from '../../api/inventory.ts';
 import { ENTRIES_PER_SHARD } from '../../api/limits.ts';
-import { keyString, type KubeObject } from '../../api/object.ts';
+import { keyString, type KubeObject, storeKey } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { Inventory, shardName, uidOfShard } from '../../apply/inventory.ts';
@@ -15,7 +15,7 @@ import type { Reflector } from '../../kube/watch/reflector.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 import { removeOwn } from '../base/own.ts';
 import { findLive } from '../../kube/find.ts';
-import { restoredFor } from './inventoryEdits.ts';
+import { isRestoredShard, releaseOfShard } from './inventoryEdits.ts';
 import { Uses } from '../base/uses.ts';
 
 /** One shard as it was last read or written. */
@@ -43,8 +43,8 @@ export class KnownInventories {
   readonly #watch: Reflector<KubeObject>;
   readonly #shards = new Map<string, Shards>();
   readonly #writtenAt = new Map<string, number>();
-  /** Names of the shards without an owner, by the Release in their labels. */
-  readonly #ownerless = new Uses();
+  /** Keys of the shards, by the Release in their labels. */
+  readonly #byLabels = new Uses();
   /** The reads and writes that are under way, and whether a shard of their Release was deleted meanwhile. */
   readonly #requests = new Set<{ uid: string; isOvertaken: boolean }>();
 
@@ -64,17 +64,26 @@ export class KnownInventories {
     });
   }
 
-  /** The shards without an owner whose labels name a Release, as after a restore, with the UIDs that they were made for. */
-  ownerless(labelled: string): { name: string; uid: string }[] {
-    return Array.from(this.#ownerless.usedBy(labelled), (name) => ({ name, uid: uidOfShard(name) ?? '' }));
+  /** Resolves when the inventories are listed. A restored one must not count as missing before that. */
+  get synced(): Promise<undefined> {
+    return this.#watch.first;
+  }
+
+  /** The shards whose labels name a Release, with the UIDs that they were made for. A restored one has no owner. */
+  labelled(release: string): { uid: string; isRestored: boolean }[] {
+    return Array.from(this.#byLabels.usedBy(release)).flatMap((key) => {
+      const shard = this.#watch.get(key);
+      return shard === undefined
+        ? []
+        : { uid: uidOfShard(shard.metadata.name) ?? '', isRestored: isRestoredShard(shard) };
+    });
   }
 
   #note(shard: KubeObject, exists: boolean): void {
-    const labelled = restoredFor(shard);
+    const labelled = releaseOfShard(shard);
     if (labelled === undefined) return;
-    const { name, deletionTimestamp } = shard.metadata;
-    if (exists && deletionTimestamp === undefined) this.#ownerless.add(labelled, name);
-    else this.#ownerless.remove(labelled, name);
+    if (exists) this.#byLabels.add(labelled, storeKey(shard));
+    else this.#byLabels.remove(labelled, storeKey(shard));
   }
 
   /** The shards of a Release; undefined if they have to be read from the API server. */
@@ -183,10 +192,15 @@ export class InventoryStore {
   /**
    * Writes the shards that have changed.
    * @param now in milliseconds since the epoch
+   * @param checkpoint see checkpointOf; the stored one stays without it
    */
-  async write(inventory: Inventory, now: number): Promise<void> {
-    if (!inventory.changed) return;
-    await this.#updateCache(() => this.#writeAll(inventory));
+  async write(
+    inventory: Inventory,
+    now: number,
+    checkpoint = this.#shards[0]?.spec.checkpoint,
+  ): Promise<void> {
+    if (!inventory.changed && !this.#lacks(checkpoint)) return;
+    await this.#updateCache(() => this.#writeAll(inventory, checkpoint));
     this.#known.wrote(this.#release.metadata.uid ?? '', now);
   }
 
@@ -195,12 +209,24 @@ export class InventoryStore {
    * @param now in milliseconds since the epoch
    * @returns when to write the rest, in milliseconds since the epoch; undefined if everything is written
    */
-  async writeInTime(inventory: Inventory, now: number): Promise<number | undefined> {
+  async writeInTime(inventory: Inventory, now: number, checkpoint?: string): Promise<number | undefined> {
     const writtenAt = this.#known.writtenAt(this.#release.metadata.uid ?? '') ?? -Infinity;
     const isSoon = now >= writtenAt && now < writtenAt + HEALTH_WRITES_APART_MS;
-    if (isSoon && inventory.isChangedInHealthAlone) return writtenAt + HEALTH_WRITES_APART_MS;
-    await this.write(inventory, now);
+    if (isSoon && inventory.isChangedInHealthAlone && !this.#lacks(checkpoint))
+      return writtenAt + HEALTH_WRITES_APART_MS;
+    await this.write(inventory, now, checkpoint);
     return undefined;
+  }
+
+  /** No shard is created for a checkpoint: one that a user has deleted has to be missed until its entries are listed again. */
+  #lacks(checkpoint: string | undefined): boolean {
+    const [first] = this.#shards;
+    return (
+      checkpoint !== undefined &&
+      first !== undefined &&
+      !this.#isIncomplete &&
+      first.spec.checkpoint !== checkpoint
+    );
   }
 
   /** Whether the inventory has lost its owner. It asks the API server, since a cache may not know that yet. */
@@ -240,9 +266,11 @@ export class InventoryStore {
     this.#shards.length = this.#shards.findLastIndex((shard) => shard !== undefined) + 1;
   }
 
-  async #writeAll(inventory: Inventory): Promise<void> {
+  async #writeAll(inventory: Inventory, checkpoint: string | undefined): Promise<void> {
     const shards = place(inventory.entries(), this.#shards);
-    const specs = shardSpecs(shards);
+    const specs = shardSpecs(shards).map((spec, index) =>
+      index === 0 && checkpoint !== undefined ? { ...spec, checkpoint } : spec,
+    );
     const existing = this.#shards.length;
     await pMap(specs.slice(1, existing), (spec, index) => this.#put(index + 1, spec), {
       concurrency: CONCURRENT_WRITES,

@@ -13,10 +13,14 @@ interface SeenShard extends KubeObject {
   isOwnerless: boolean;
 }
 
-/** `namespace/name` of the Release, as label values, of a watched shard that has no owner. */
-export function restoredFor(shard: KubeObject): string | undefined {
-  const { owner, isOwnerless } = shard as SeenShard;
-  return isOwnerless && owner !== undefined ? labelsOf(`${owner.namespace}/${owner.name}`) : undefined;
+/** `namespace/name` of the Release of a watched shard, as label values. */
+export function releaseOfShard(shard: KubeObject): string | undefined {
+  const { owner } = shard as SeenShard;
+  return owner && labelsOf(`${owner.namespace}/${owner.name}`);
+}
+
+export function isRestoredShard(shard: KubeObject): boolean {
+  return (shard as SeenShard).isOwnerless && shard.metadata.deletionTimestamp === undefined;
 }
 
 /**

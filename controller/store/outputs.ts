@@ -28,6 +28,10 @@ export class ChartOutputs {
     return await this.#store.get(owner, digest, unpack);
   }
 
+  async held(owner: RenderOwner): Promise<string[]> {
+    return await this.#store.held(owner);
+  }
+
   /** Deletes the outputs that the status does not name. Sends no request for a Release that has never had one, or if none has changed. */
   async collect(owner: RenderOwner, status: ReleaseStatus): Promise<void> {
     const { uid = '' } = owner.metadata;

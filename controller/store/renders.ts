@@ -3,6 +3,7 @@ import type { Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
 import type { RenderOwner } from '../../apply/renderSecrets.ts';
+import { versionZeroOf } from '../../engine/rollout/renders.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { backoffDelay } from '../../runtime/time/backoff.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
@@ -10,7 +11,7 @@ import { RegistryError } from '../../source/registry/errors.ts';
 import type { PreparedRender } from '../render/rendered.ts';
 import type { Renderer } from '../render/renderer.ts';
 import type { RenderStore } from './renderStore.ts';
-import { clearRenders } from './secrets.ts';
+import { clearRenders, SecretStore } from './secrets.ts';
 
 /** Deletions that the registry rejected are retried after this time. */
 const REFUSED_MS = 60 * 60_000;
@@ -20,6 +21,8 @@ const CACHE_CHARACTERS = 32 * 1024 * 1024;
 
 /** With `max`, each cache would allocate all its entries at once. */
 const MANY = { maxSize: 10_000, sizeCalculation: (): number => 1 };
+
+type Owner = RenderOwner & Pick<Release, 'status'>;
 
 /** The renders of Releases. Caches which ones are stored, so that storing one again costs no request. */
 export class Renders {
@@ -47,16 +50,35 @@ export class Renders {
     this.#store = store;
   }
 
+  /** The store, if it is outside of the cluster. */
+  get registry(): RenderStore | undefined {
+    return this.#store.isOutside ? this.#store : undefined;
+  }
+
+  /** Version 0 has values that were read from the cluster, so it stays there. */
+  #storeOf({ status }: Owner, renderRef: string): RenderStore {
+    return this.#store.isOutside && renderRef === versionZeroOf(status)
+      ? new SecretStore(this.#client)
+      : this.#store;
+  }
+
+  /** Deletes one render from the Secrets. */
+  async drop(owner: Owner, renderRef: string): Promise<void> {
+    await new SecretStore(this.#client).remove(owner, renderRef);
+    this.#held.get(owner.metadata.uid ?? '')?.delete(renderRef);
+    this.#loaded.delete(idOf(owner, renderRef));
+  }
+
   /** Stores a render unless it is already stored. @throws RenderTooLarge, or errors of the store */
   async keep(
-    owner: RenderOwner,
+    owner: Owner,
     { renderRef, packed }: Pick<PreparedRender, 'renderRef' | 'packed'>,
   ): Promise<void> {
     const { uid = '' } = owner.metadata;
     try {
       const held = await this.#heldBy(owner);
       if (packed === undefined || held.has(renderRef)) return;
-      await this.#store.put(owner, { renderRef, packed });
+      await this.#storeOf(owner, renderRef).put(owner, { renderRef, packed });
       held.add(renderRef);
       this.#failures.delete(uid);
     } catch (error) {
@@ -83,7 +105,7 @@ export class Renders {
     const id = idOf(release, renderRef);
     const loaded = this.#loaded.get(id);
     if (loaded !== undefined) return loaded;
-    const rendered = await this.#store.get(release, renderRef, (packed) =>
+    const rendered = await this.#storeOf(release, renderRef).get(release, renderRef, (packed) =>
       this.#renderer.restore(cluster, release, packed),
     );
     this.#hidden.set(id, rendered.secrets);
@@ -96,7 +118,7 @@ export class Renders {
    * Returns the Secret values in these renders, which messages must not contain. The current Secrets may have other values.
    * @throws ApiError, ConnectionError
    */
-  async hidden(owner: RenderOwner, renderRefs: ReadonlySet<string>): Promise<string[]> {
+  async hidden(owner: Owner, renderRefs: ReadonlySet<string>): Promise<string[]> {
     const held = await this.#heldBy(owner).catch(nothingHeld);
     const values = await Promise.all(
       [...renderRefs].filter((ref) => held.has(ref)).map((ref) => this.#hiddenIn(owner, ref)),
@@ -104,12 +126,12 @@ export class Renders {
     return values.flat();
   }
 
-  async #hiddenIn(owner: RenderOwner, renderRef: string): Promise<readonly string[]> {
+  async #hiddenIn(owner: Owner, renderRef: string): Promise<readonly string[]> {
     const id = idOf(owner, renderRef);
     const known = this.#hidden.get(id);
     if (known !== undefined) return known;
     try {
-      const hidden = await this.#store.get(owner, renderRef, (packed) =>
+      const hidden = await this.#storeOf(owner, renderRef).get(owner, renderRef, (packed) =>
         this.#renderer.hiddenIn(owner, packed),
       );
       this.#hidden.set(id, hidden);
@@ -122,17 +144,19 @@ export class Renders {
   }
 
   /** Digests of the stored renders, read from the store. */
-  async held(owner: RenderOwner): Promise<string[]> {
-    return await this.#store.held(owner);
+  async held(owner: Owner): Promise<string[]> {
+    const stores = new Set([this.#store, this.#storeOf(owner, versionZeroOf(owner.status) ?? '')]);
+    return (await Promise.all([...stores].map((store) => store.held(owner)))).flat();
   }
 
   /** Deletes the stored renders except `keep`. Sends no request if there are none to delete. */
-  async collect(owner: RenderOwner, keep: ReadonlySet<string>): Promise<void> {
+  async collect(owner: Owner, keep: ReadonlySet<string>): Promise<void> {
     const held = await this.#heldBy(owner);
     const going = [...held].filter((renderRef) => !keep.has(renderRef));
     if (going.length === 0 || this.#isRefused(owner, going)) return;
     try {
-      await this.#store.collect(owner, keep);
+      for (const store of new Set(going.map((ref) => this.#storeOf(owner, ref))))
+        await store.collect(owner, keep);
     } catch (error) {
       this.#refused.set(owner.metadata.uid ?? '', going.join());
       throw error;
@@ -149,7 +173,7 @@ export class Renders {
    * Deletes all renders of a Release that is being deleted. A registry that fails does not block the deletion.
    * @returns why renders are left in the registry; undefined if all are deleted
    */
-  async clear(owner: RenderOwner): Promise<string | undefined> {
+  async clear(owner: Owner): Promise<string | undefined> {
     this.#held.delete(owner.metadata.uid ?? '');
     await clearRenders(this.#client, owner);
     if (!this.#store.isOutside) return undefined;
@@ -166,9 +190,9 @@ export class Renders {
     await this.#store.close();
   }
 
-  async #heldBy(owner: RenderOwner): Promise<Set<string>> {
+  async #heldBy(owner: Owner): Promise<Set<string>> {
     const { uid = '' } = owner.metadata;
-    const held = this.#held.get(uid) ?? new Set(await this.#store.held(owner));
+    const held = this.#held.get(uid) ?? new Set(await this.held(owner));
     this.#held.set(uid, held);
     return held;
   }

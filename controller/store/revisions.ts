@@ -16,6 +16,8 @@ interface Stored {
   /** Digests in the store. */
   held: Set<string>;
   loaded: Map<string, Revision>;
+  /** The renders of the namespace that have no owner, as after a restore. They are listed once. */
+  restored?: Promise<{ uid: string; renderRef: string }[]>;
 }
 
 /** The revisions of sets, as Secrets that their set owns. Each is read once. */
@@ -43,7 +45,9 @@ export class SetRevisions {
       const revision =
         version === undefined
           ? undefined
-          : (stored.loaded.get(version) ?? (await this.#read(set, stored, version)));
+          : (stored.loaded.get(version) ??
+            (await this.#read(set, stored, version)) ??
+            (await this.#adopt(set, stored, version)));
       if (revision !== undefined) found.set(revision.version, revision);
     }
     return found;
@@ -89,6 +93,22 @@ export class SetRevisions {
         },
       ),
     );
+  }
+
+  /** Takes a revision that a backup has brought back under an earlier UID. Its digest shows that it is the same. */
+  async #adopt(set: ReleaseSet, stored: Stored, version: string): Promise<Revision | undefined> {
+    stored.restored ??= this.#store.ownerless(set.metadata.namespace ?? '').catch((error: unknown) => {
+      delete stored.restored;
+      throw error;
+    });
+    const found = (await stored.restored).find(({ renderRef }) => isStoredAs(version, renderRef));
+    if (found === undefined) return undefined;
+    const old = { ...set, metadata: { ...set.metadata, uid: found.uid } };
+    const revision = await this.#read(old, { held: new Set([found.renderRef]), loaded: new Map() }, version);
+    if (revision === undefined) return undefined;
+    await this.put(set, revision);
+    await this.#store.remove(old, found.renderRef);
+    return revision;
   }
 
   async #read(set: ReleaseSet, { held, loaded }: Stored, version: string): Promise<Revision | undefined> {

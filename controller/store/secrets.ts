@@ -7,6 +7,7 @@ import {
   MAX_CHUNKS,
   OUTPUT_SECRET_TYPE,
   type PackedRender,
+  parseChunkName,
   RENDER_SECRET_TYPE,
   RenderUnreadable,
 } from '../../api/storedRender.ts';
@@ -66,11 +67,27 @@ export class SecretStore implements RenderStore {
     return await readRender(this.#client, owner, { renderRef, chunks }, unpack);
   }
 
-  async held(owner: RenderOwner): Promise<string[]> {
-    return completeRenders((await this.#chunks(owner)).filter(({ isGoing }) => !isGoing));
+  /** @param withEnding also those that only their finalizer keeps */
+  async held(owner: RenderOwner, { withEnding = false } = {}): Promise<string[]> {
+    return completeRenders((await this.#chunks(owner)).filter(({ isGoing }) => withEnding || !isGoing));
   }
 
-  async collect(owner: RenderOwner, keep: ReadonlySet<string>): Promise<number> {
+  /** The renders of a namespace whose Secrets have no owner, with the UID that they were stored for. */
+  async ownerless(namespace: string): Promise<{ uid: string; renderRef: string }[]> {
+    const scope = { namespace, fieldSelector: `type=${this.#type}`, metadataOnly: true };
+    const { items } = await this.#client.listAll(SECRETS, scope);
+    return items.flatMap(({ metadata: { name, ownerReferences = [] } }) => {
+      const uid = name.split('-').slice(0, -3).join('-');
+      const chunk = ownerReferences.length === 0 ? parseChunkName(uid, name) : undefined;
+      return chunk === undefined ? [] : { uid, renderRef: chunk.renderRef };
+    });
+  }
+
+  async remove(owner: RenderOwner, renderRef: string): Promise<void> {
+    await this.collect(owner, { has: (other) => other !== renderRef });
+  }
+
+  async collect(owner: RenderOwner, keep: Pick<ReadonlySet<string>, 'has'>): Promise<number> {
     const going = (await this.#chunks(owner)).filter(({ renderRef }) => !keep.has(renderRef));
     const { namespace = '' } = owner.metadata;
     await pMap(going, ({ name }) => removeOwn(this.#client, SECRETS, { namespace, name }), {

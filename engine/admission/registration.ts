@@ -5,6 +5,9 @@ import type { KubeObject } from '../../api/object.ts';
 /** User name of the controller if it is installed with the manifests of this repository. */
 export const CONTROLLER_USER = 'system:serviceaccount:convoy-system:convoy-controller';
 
+/** What the API server says if one of these webhooks does not answer. */
+export const SILENT_WEBHOOK = /failed calling webhook "[^"]*\.convoy\.kumodo\.io"/;
+
 /** How the API server connects to the webhook, which adds the path and its CA bundle. */
 export type ClientConfig = { service: { namespace: string; name: string } } | { url: string };
 
@@ -55,6 +58,23 @@ const NOT_BEING_DELETED = {
   expression: 'object == null || !has(object.metadata.deletionTimestamp)',
 };
 
+const sameMap = (field: string): string =>
+  ['object', 'oldObject']
+    .map((one) => `(has(${one}.metadata.${field}) ? ${one}.metadata.${field} : {})`)
+    .join(' == ');
+
+/**
+ * Velero restores these configurations before Releases, and the Role of the webhook after them. It creates an object, and then patches its
+ * field managers. Anybody can set its label, so only a user is exempt who could delete the configurations anyway.
+ */
+const NOT_RESTORED = {
+  name: 'not-restored-by-velero',
+  expression:
+    "!(object != null && has(object.metadata.labels) && 'velero.io/restore-name' in object.metadata.labels && " +
+    `(oldObject == null || (has(object.spec) && has(oldObject.spec) && object.spec == oldObject.spec && ${sameMap('labels')} && ${sameMap('annotations')})) && ` +
+    "authorizer.group('admissionregistration.k8s.io').resource('validatingwebhookconfigurations').check('delete').allowed())",
+};
+
 /** Returns the ValidatingWebhookConfiguration. It covers only Convoy's own kinds and fails closed. */
 export function validatingConfiguration(registration: Registration): KubeObject {
   const { name, client, controllerUser, only } = registration;
@@ -71,6 +91,7 @@ export function validatingConfiguration(registration: Registration): KubeObject 
       matchConditions: [
         NOT_BEING_DELETED,
         notByController(controllerUser),
+        NOT_RESTORED,
         ...('service' in client ? [notOfChart(client.service.namespace)] : []),
       ],
     },
@@ -104,7 +125,7 @@ export function mutatingConfiguration(registration: Registration): KubeObject {
         rule([Release.plural, Fleet.plural, FleetAction.plural, ReleaseSet.plural], ['CREATE', 'UPDATE']),
       ],
       ...(only === undefined ? {} : { namespaceSelector: inNamespaces('In', [only]) }),
-      matchConditions: [NOT_BEING_DELETED, notByController(controllerUser)],
+      matchConditions: [NOT_BEING_DELETED, notByController(controllerUser), NOT_RESTORED],
     },
     {
       ...common(SYNC_WAVE_WEBHOOK, client),

@@ -30,6 +30,7 @@ interface Named {
 
 export interface Recorded {
   namespace?: string;
+  info?: { description?: string } | null;
   chart: {
     metadata: { name: string; version: string; appVersion?: string; dependencies?: Named[] | null };
     lock?: { dependencies?: Named[] | null } | null;
@@ -63,6 +64,11 @@ export function readRecord(data: string): Recorded | undefined {
   }
 }
 
+/** The `.Release.Revision` of the recorded objects. `helm rollback` copies those of an earlier record. */
+export function renderedRevision({ revision }: HelmRecord, recorded: Recorded | undefined): number {
+  return Number(/^Rollback to ([1-9]\d{0,8})$/.exec(recorded?.info?.description ?? '')?.[1] ?? revision);
+}
+
 /** Whether Helm has rendered the same chart and values. If the record is malformed, it has not. */
 export function isRecorded(
   { chart, config }: Recorded,
@@ -84,10 +90,12 @@ export function isRecorded(
 
 /** The record lacks the charts that this one depends on, but has their defaults among its values. */
 function isSameChart(chart: Recorded['chart'], own: ReadonlyMap<string, SourceFile>): boolean {
-  const { name, version, appVersion, dependencies } = merged([textOf(own.get('Chart.yaml'))]);
+  const { name, version, appVersion, dependencies } = merged(
+    ['Chart.yaml', 'requirements.yaml'].map((path) => textOf(own.get(path))),
+  );
   // Flux adds the digest of the source.
   const bare = (text: unknown): string => String(text).replaceAll(/^v|\+.*/g, '');
-  const locked = merged([textOf(own.get('Chart.lock'))])['dependencies'];
+  const locked = merged([textOf(own.get('Chart.lock') ?? own.get('requirements.lock'))])['dependencies'];
   const templates = chart.templates ?? [];
   const isSame = ({ name: path, data }: StoredFile): boolean =>
     own.has(path) && Buffer.from(own.get(path)?.content ?? '').equals(Buffer.from(data ?? '', 'base64'));

@@ -13,23 +13,30 @@ import type { RandomValues } from './randomValues.ts';
 const FLOAT = /\d(?:\.\d+)?e\+\d\d/g;
 
 /**
- * Gives the first render of a Helm release the random values that its objects have (docs/guides/from-helm.md, "Random values").
+ * Gives the first render of an installation the random values that its objects have (docs/guides/from-helm.md, "Random values").
  * Nothing else is taken from Helm, which may have had another chart, or a post-renderer.
  * @param running the live objects, which a failed revision may not have reached
- * @param isSame whether Helm has deployed the same chart and values
+ * @param isSame whether they were made of the same chart and values
+ * @param keepsChecksums a checksum of a looked-up Secret differs from that of the install, although the Secret is the same
  * @throws RenderError if a value of a Secret would be replaced
  */
 export function takenOver(
   random: RandomValues,
-  { manifest = '', hooks = [] }: Recorded,
-  { running, isSame }: { running: readonly KubeObject[]; isSame: boolean },
+  { manifest = '', hooks = [] }: Pick<Recorded, 'manifest' | 'hooks'>,
+  {
+    running,
+    isSame,
+    keepsChecksums = isSame,
+  }: { running: readonly KubeObject[]; isSame: boolean; keepsChecksums?: boolean },
 ): { texts: readonly TextFile[]; notes: string[] } {
   const notes = new Set<string>();
   const applied = objectsIn([{ text: manifest }]);
   const recorded = [...applied, ...objectsIn(hooks.map((hook) => ({ text: hook.manifest })))];
   const { texts, ids } = random.keep([...running, ...recorded], {
-    whole: (leaf, object) => (isSame ? asDeployed(leaf, object, notes) : undefined),
-    isChecksum: () => !isSame,
+    whole: (leaf, object) =>
+      (keepsChecksums ? checksumIn(leaf) : undefined) ??
+      (isSame ? asDeployed(leaf, object, notes) : undefined),
+    isChecksum: ({ own, twin }) => !isSame || sameJson(own, twin),
     lost: ({ path }, object) => lose(object, path, notes),
   });
   const dropped = applied.filter((object) => !ids.has(idOf(object, random.namespace))).map(nameOf);
@@ -38,6 +45,13 @@ export function takenOver(
       `Helm has applied ${firstLines(dropped, 10).join(', ')}, which the chart does not have now: Convoy leaves such objects, so delete those that are not needed`,
     );
   return { texts, notes: [...notes] };
+}
+
+function checksumIn({ path, own, others: [earlier] }: Leaf): unknown {
+  const isChecksum = /\.template\.metadata\.annotations\..*(?:checksum|hash)/i.test(path);
+  return isChecksum && [own, earlier].every((one) => /^[0-9a-f]{32,}$/.test(String(one)))
+    ? earlier
+    : undefined;
 }
 
 function asDeployed({ own, twin, others }: Leaf, object: KubeObject, notes: Set<string>): unknown {
@@ -54,12 +68,12 @@ function asDeployed({ own, twin, others }: Leaf, object: KubeObject, notes: Set<
 function lose(object: KubeObject, path: string, notes: Set<string>): void {
   const phases = helmPhasesOf(object);
   if (phases.length > 0 && !phases.some((phase) => /upgrade/i.test(phase))) return;
-  const what = `the random value in ${path.slice(1)} cannot be found in what Helm has applied`;
+  const what = `the random value in ${path.slice(1)} cannot be found in what is installed`;
   if (isSecretObject(object))
     throw problem(
       nameOf(object),
       `${what}, so the takeover would replace it`,
-      'set it in the values, or take over the chart and values that Helm has deployed first. To replace all random values: kubectl convoy release sync NAME --rerender',
+      'set it in the values, or take over the chart and values that are installed first. To replace all random values: kubectl convoy release sync NAME --rerender',
     );
   notes.add(`${nameOf(object)}: ${what}, and is new`);
 }

@@ -83,6 +83,27 @@ export function without(value: unknown, set: FieldSet, kept: FieldSet): unknown 
   }, value);
 }
 
+/** Returns the fields of a document that are in a set. The items of a list keep their order and their keys. */
+export function only(value: unknown, set: FieldSet): unknown {
+  const parts = Object.entries(set).filter(([element]) => element !== '.');
+  if (parts.length === 0) return value;
+  const found = parts.map(([element, below]) => ({ element, below, item: itemOf(value, element) }));
+  if (Array.isArray(value))
+    return value.flatMap((one: unknown) => {
+      const { element = '', below } = found.find(({ item }) => item === one) ?? {};
+      if (below === undefined) return [];
+      return element.startsWith('k:')
+        ? { ...(JSON.parse(element.slice(2)) as object), ...(only(one, below) as object) }
+        : [one];
+    });
+  if (!isMap(value)) return value;
+  return Object.fromEntries(
+    found.flatMap(({ element, below, item }) =>
+      item === undefined ? [] : [[element.slice(2), only(item, below)]],
+    ),
+  );
+}
+
 /** Returns a copy of a document with an item replaced, or removed if `other` is undefined. */
 function replaced(value: unknown, element: string, item: unknown, other: unknown): unknown {
   if (Array.isArray(value))

@@ -1,6 +1,7 @@
 import type { HistoryEntry, Pin, Release, ReleaseStatus } from '../../api/release.ts';
 import { objectsOfPlan, toWaves, toStages, type Plan } from '../plan/plan.ts';
 import { keyString, type ObjectKey } from '../../api/object.ts';
+import { ROLLBACK_PIN } from '../../api/annotations.ts';
 
 /** Returns the digests of all renders that must remain in the render store (docs/operation/controller.md, "Renders"). */
 export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseStatus): Set<string> {
@@ -20,6 +21,31 @@ export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseSt
   return new Set(named.map((entry) => entry?.renderRef).filter((ref) => ref !== undefined));
 }
 
+/** The revision of version 0, which has the objects as they were before a takeover. */
+export const BEFORE_TAKEOVER = 'takeover';
+
+/** The digest of version 0, while the status names it. */
+export function versionZeroOf({ history = [], lastHealthy, lastSuccessful, probation }: ReleaseStatus = {}):
+  | string
+  | undefined {
+  return [...history, lastHealthy, lastSuccessful, probation?.previous].find(
+    (one) => one?.revision === BEFORE_TAKEOVER,
+  )?.renderRef;
+}
+
+/** Stored renders in the order in which they give way to a quota. `spare` are only history, the oldest first. */
+export function rendersByWorth(
+  { spec, status = {} }: Pick<Release, 'spec' | 'status'>,
+  held: readonly string[],
+): { spare: string[]; needed: string[] } {
+  const { history = [], lastAttempted, lastSuccessful, lastHealthy, probation, stranded, pin } = status;
+  const inUse = [lastAttempted, stranded, probation?.previous, lastSuccessful, lastHealthy, pin, spec.pin];
+  const rankOf = (ref: string): number => inUse.findLastIndex((one) => one?.renderRef === ref);
+  const numberOf = (ref: string): number => history.find(({ renderRef }) => renderRef === ref)?.number ?? -1;
+  const sorted = held.toSorted((a, b) => rankOf(a) - rankOf(b) || numberOf(a) - numberOf(b));
+  return { spare: sorted.filter((ref) => rankOf(ref) < 0), needed: sorted.filter((ref) => rankOf(ref) >= 0) };
+}
+
 /**
  * Converts a plan for a rollback, which applies all objects in one wave but keeps the order of the stages
  * (docs/reference/rollout.md, "What a rollback does"). The objects keep their own wave number for the inventory.
@@ -36,6 +62,9 @@ export function withoutObjects(plan: Plan, keys: Pick<ReadonlySet<string>, 'has'
   const rest = objectsOfPlan(plan).filter(({ key }) => stays(key));
   return { ...plan, waves: toWaves(rest.map((one) => ({ ...one, needs: one.needs.filter(stays) }))) };
 }
+
+const NO_VERSIONS =
+  'it is empty, so restore the inventory and the renders of the Release, or correct the source first and then remove spec.pin';
 
 /**
  * Returns the render that a pin selects. A history number is resolved only once and then kept in `status.pin`, so
@@ -54,8 +83,19 @@ export function resolvePin(
   return {
     problem:
       `spec.pin.history: status.history has no entry with the number ${pin.history ?? ''}: ` +
-      (numbers === '' ? 'it is empty, so remove spec.pin' : `use one of ${numbers}`),
+      (numbers === '' ? NO_VERSIONS : `use one of ${numbers}`),
   };
+}
+
+/** The number of the pinned version. If its render was applied several times, it is the one that `rollback` has chosen, or else the first. */
+export function pinnedNumber({ metadata, spec: { pin }, status = {} }: Release): number | undefined {
+  if (pin?.renderRef === undefined) return pin?.history;
+  const taken = { renderRef: status.pin?.renderRef, number: status.pin?.history };
+  const numbers = [...(status.history ?? []), taken].flatMap((one) =>
+    one.renderRef === pin.renderRef ? [one.number] : [],
+  );
+  const chosen = Number.parseInt(metadata.annotations?.[ROLLBACK_PIN] ?? '');
+  return numbers.includes(chosen) ? chosen : numbers.at(-1);
 }
 
 /** Returns the error for a pinned render that is missing in the render store, with the available ones. */
@@ -69,7 +109,6 @@ export function notHeld(
     const number = numberOf.get(ref);
     return number === undefined ? ref : `${ref} (history ${number})`;
   });
-  const instead =
-    names.length === 0 ? 'it is empty, so remove spec.pin' : `available are ${names.join(', ')}`;
+  const instead = names.length === 0 ? NO_VERSIONS : `available are ${names.join(', ')}`;
   return `spec.pin: the render store does not contain ${renderRef}; ${instead}`;
 }

@@ -1,7 +1,7 @@
 import type { ChartDependency, ChartRender, ReleaseStatus } from '../../api/release.ts';
 import type { ObjectMeta } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
-import type { Occasion } from '../objects/kubeObject.ts';
+import { defined } from '../objects/value.ts';
 
 /** The render of a chart that a reconcile works on. */
 export interface CurrentChart {
@@ -28,18 +28,41 @@ export function passedFor(
   return (['preSync', 'postSync'] as const).filter((phase) => all.includes(phase));
 }
 
-/** Marks the renders whose objects or hooks another input has begun to replace. @param wanted the input that the source has now */
-export function withSuperseded(status: ReleaseStatus, wanted: string | undefined): ReleaseStatus {
-  const { chart, attempt, hookSync, hooks = [] } = status;
+/** The render whose objects or hooks are reaching the cluster. */
+function begunRender({ attempt, hookSync, hooks = [] }: ReleaseStatus): string | undefined {
   const hasRun = hooks.some(({ object, startedAt }) => object !== undefined && startedAt !== undefined);
   const isApplying = attempt?.kind === 'Sync' && attempt.dryRunPassed;
-  const begun = isApplying ? attempt.renderRef : hasRun ? hookSync?.renderRef : undefined;
+  return isApplying ? attempt.renderRef : hasRun ? hookSync?.renderRef : undefined;
+}
+
+/** See `status.chart.installing`. @param unnamed the installation of a render from before format 5 */
+export function begunInstall(status: ReleaseStatus, unnamed?: string): string | undefined {
+  const begun = status.chart?.renders.find(
+    ({ renderRef, lost }) => renderRef === begunRender(status) && lost !== true,
+  );
+  if (begun === undefined) return status.chart?.installing;
+  return begun.hooks === 'Install' ? (begun.installation ?? unnamed) : undefined;
+}
+
+/** `status.chart` after a pin is applied, which installs its version on a rebuilt target. */
+export function withPinInstalled({ chart }: ReleaseStatus): ReleaseStatus['chart'] {
+  if (chart === undefined) return undefined;
+  const renders = chart.renders.map(({ lost, ...render }) =>
+    lost === true ? { ...render, superseded: true } : render,
+  );
+  return { ...chart, renders };
+}
+
+/** Marks the renders whose objects or hooks another input has begun to replace. @param wanted the input that the source has now */
+export function withSuperseded(status: ReleaseStatus, wanted: string | undefined): ReleaseStatus {
+  const { chart } = status;
+  const begun = begunRender(status);
   if (chart === undefined || begun === undefined) return status;
   const staying = [wanted, chart.renders.find(({ renderRef }) => renderRef === begun)?.input];
   const renders = chart.renders.map((one) =>
     staying.includes(one.input) ? one : { ...one, superseded: true },
   );
-  return { ...status, chart: { ...chart, renders } };
+  return { ...status, chart: defined({ ...chart, renders, installing: begunInstall(status) }) };
 }
 
 /** A line for the status if the chart might be rendered differently now. */
@@ -74,8 +97,14 @@ export function chartStatusOf(
   const { render, rerender, dependencies = [] } = current;
   const renders = [{ ...render, passed: passedFor(before, render) }];
   const passed = passedFor({ ...status, chart: { revision: render.revision, renders } }, render);
+  const { installation = render.installation, lost } = chart?.renders[0] ?? {};
+  const isSameInstallation = installation === render.installation && lost === render.lost;
   return {
-    revision: Math.max(render.revision, chart?.revision ?? 0),
+    revision: Math.max(
+      render.helmRevision ?? render.revision,
+      isSameInstallation ? (chart?.revision ?? 0) : 0,
+    ),
+    ...(chart?.installing !== undefined && { installing: chart.installing }),
     ...(rerender === undefined ? {} : { rerender }),
     ...(dependencies.length > 0 && { dependencies: [...dependencies] }),
     renders: [passed.length === 0 ? render : { ...render, passed }, ...earlier],
@@ -97,40 +126,6 @@ export function knownRender(
   );
 }
 
-/** An input keeps its occasion until another input has begun. Going back to it is then an upgrade. @param helm see nextOccasion */
-export function occasionOf(
-  status: ReleaseStatus,
-  known: ChartRender | undefined,
-  helm: Parameters<typeof nextOccasion>[1],
-): Occasion {
-  if (known === undefined || known.superseded === true) return nextOccasion(status, helm);
-  return lacksPostInstall(status, known) ? { ...known, hooks: 'UpgradeAndPostInstall' } : known;
-}
-
-/**
- * The occasion for a new input. A Release that was rendered without `status.chart` had revision 1 and all hooks, and keeps them until its
- * input changes.
- * @param helm the Helm release that is taken over; with the same input, its hooks have run already
- */
-export function nextOccasion(
-  status: ReleaseStatus,
-  helm: { revision: number; isSame: boolean } | undefined,
-): Occasion {
-  const { chart, lastSuccessful, lastAttempted } = status;
-  if (chart === undefined && (lastSuccessful ?? lastAttempted)?.renderRef !== undefined)
-    return { revision: 1 };
-  if (lastSuccessful !== undefined) {
-    const hooks = owesPostInstall(status) ? 'UpgradeAndPostInstall' : 'Upgrade';
-    return { revision: (chart?.revision ?? 0) + 1, hooks, format: FORMAT };
-  }
-  if (helm === undefined) return { revision: 1, hooks: 'Install', format: FORMAT };
-  return helm.isSame
-    ? { revision: helm.revision, hooks: 'None', format: FORMAT }
-    : { revision: helm.revision + 1, hooks: 'Upgrade', format: FORMAT };
-}
-
-const FORMAT = 5;
-
 /** Whether an upgrade was rendered while a hook after the install was running, which has failed since. */
 export function lacksPostInstall(
   status: ReleaseStatus | undefined,
@@ -140,7 +135,7 @@ export function lacksPostInstall(
 }
 
 /** Whether the hooks after the install have failed, or have never begun because its objects were not healthy. */
-function owesPostInstall(status: ReleaseStatus): boolean {
+export function owesPostInstall(status: ReleaseStatus): boolean {
   const { chart, hookSync, hooks = [] } = status;
   const [latest] = chart?.renders ?? [];
   if (latest?.hooks === 'UpgradeAndPostInstall' && hookSync?.renderRef !== latest.renderRef)

@@ -15,7 +15,7 @@ import { unprunedOf } from './unpruned.ts';
 import { isDiscredited, probationOf } from '../rollout/probation.ts';
 import { rendersToKeep } from '../rollout/renders.ts';
 import type { Rollout } from '../rollout/rollout.ts';
-import { chartStatusOf, withSuperseded } from './chartStatus.ts';
+import { chartStatusOf, withPinInstalled, withSuperseded } from './chartStatus.ts';
 import { cut, timestamp } from './conditions.ts';
 import type { Progress, RenderId } from './progress.ts';
 import { appliedObservation, conditionsOf } from './releaseConditions.ts';
@@ -80,7 +80,12 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
   const whole = defined({
     ...status,
     conditions: conditionsOf(next, progress, now),
-    chart: 'chart' in progress ? chartStatusOf(status, progress.chart, before) : status.chart,
+    chart:
+      'chart' in progress
+        ? chartStatusOf(status, progress.chart, before)
+        : applied?.by === 'Sync'
+          ? withPinInstalled(status)
+          : status.chart,
     jobs: jobsOf(release, status, progress),
     ...wavesOf(status, progress, { isApplied, active: requests.active, now }),
   });

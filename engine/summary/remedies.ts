@@ -1,3 +1,4 @@
+import { FORCE_FINALIZE } from '../../api/annotations.ts';
 import type { ReadyReason, RuleSetReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { HookStatus, JobRecord, Release } from '../../api/release.ts';
@@ -205,7 +206,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'Roles, quotas, and objects outside of this namespace need more rights, such as `--grant cluster-admin`.',
     ...syncAgain(release, 'Convoy retries at the next change or interval. To retry now:'),
   ],
-  Deleting: ({ name, namespace, hooks, hasWaitingObjects = false }) =>
+  Deleting: ({ name, namespace, hooks, cluster, hasWaitingObjects = false }) =>
     hasFailedDeleteHook(hooks)
       ? [
           'A delete hook of the chart has failed. Fix the cause, and run it again:',
@@ -217,6 +218,12 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
           hasWaitingObjects
             ? 'When their wait ends, data and unconfirmed objects stay on the cluster, and the others are deleted.'
             : 'A finalizer is removed by the controller that owns it. Check that this controller is running.',
+          ...(cluster === undefined
+            ? []
+            : [
+                `If the cluster ${cluster} is gone for good, remove the Release without its objects:`,
+                `kubectl -n ${namespace} annotate ${RELEASES} ${name} ${FORCE_FINALIZE}=true`,
+              ]),
         ],
   SourceFailed: (release) =>
     release.lacksSourceRights === true

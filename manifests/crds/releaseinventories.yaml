@@ -70,6 +70,10 @@ spec:
                       pattern: ^sha256:[0-9a-f]{64}$
                       maxLength: 71
                   description: "Only in shard 0 of several: what most entries of the others leave out, so that a new render need not write them."
+                checkpoint:
+                  type: string
+                  description: "Only in shard 0: the part of the status that cannot be observed again, and the pin, as JSON. A Release without a status continues from it."
+                  maxLength: 1048576
                 entries:
                   type: array
                   items:

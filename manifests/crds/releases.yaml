@@ -2164,7 +2164,7 @@ spec:
                       type: integer
                       description: Number of the render in status.history.
                       format: int64
-                      minimum: 1
+                      minimum: 0
                       maximum: 9007199254740991
                     reason:
                       type: string
@@ -2526,6 +2526,10 @@ spec:
                       format: int64
                       minimum: 1
                       maximum: 9007199254740991
+                    installing:
+                      type: string
+                      description: The installation whose install was the last to begin, until an upgrade begins.
+                      maxLength: 317
                     rerender:
                       type: string
                       description: The last sync request that asked to render the chart again.
@@ -2600,6 +2604,22 @@ spec:
                             format: int64
                             minimum: 4
                             maximum: 9007199254740991
+                          installation:
+                            type: string
+                            description: The namespace and the release name, as `namespace/name`.
+                            maxLength: 317
+                          helmRevision:
+                            type: integer
+                            description: The number of Helm's last record at the takeover, if it is higher than `revision`.
+                            format: int64
+                            minimum: 0
+                            maximum: 9007199254740991
+                          hasInstallHooks:
+                            type: boolean
+                            description: The chart has hooks that run at an install, but not at an upgrade.
+                          lost:
+                            type: boolean
+                            description: Its target was replaced by an empty one.
                           superseded:
                             type: boolean
                             description: Another input has begun since, so that going back to this one is an upgrade.
@@ -2647,6 +2667,25 @@ spec:
                       maxItems: 4
                       x-kubernetes-list-type: atomic
                   description: How the chart was rendered. It is rendered once for each input.
+                target:
+                  type: object
+                  required:
+                    - namespace
+                  properties:
+                    namespace:
+                      type: string
+                      description: The namespace of the objects.
+                      maxLength: 63
+                    id:
+                      type: string
+                      description: Digest of its UID; absent if Convoy may not read it.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
+                    of:
+                      type: string
+                      description: "`kube-system`, if Convoy may only read the UID of that Namespace."
+                      maxLength: 63
+                  description: "Only with a chart, hooks or Jobs: by what Convoy recognizes a target that was rebuilt."
                 lastSuccessful:
                   type: object
                   required:
@@ -2906,7 +2945,7 @@ spec:
                       type: integer
                       description: The number in status.history that spec.pin selects.
                       format: int64
-                      minimum: 1
+                      minimum: 0
                       maximum: 9007199254740991
                   description: The pin that is applied; absent if spec.pin is not set.
                 notRestored:
@@ -3290,9 +3329,9 @@ spec:
                     properties:
                       number:
                         type: integer
-                        description: Number of the render, starting at 1.
+                        description: Number of the render, starting at 1. The number 0 is for the objects as they were before a takeover.
                         format: int64
-                        minimum: 1
+                        minimum: 0
                         maximum: 9007199254740991
                       renderRef:
                         type: string

@@ -145,6 +145,10 @@ export async function reportRollouts(
     (a, b) => Number(a.state.phase === 'failed') - Number(b.state.phase === 'failed'),
   )) {
     const { name, namespace = '' } = view.release.metadata;
+    if (view.release.status?.history?.slice(0, 2).some(({ number }) => number === 0) === true)
+      io.stdout.write(
+        `Release ${name} in ${namespace} has taken over existing objects. Version 0 has them as they were.\n`,
+      );
     if (view.state.phase !== 'failed') {
       io.stdout.write(`Release ${name} in ${namespace} is ready: ${doneText(view, io.now())}\n`);
       continue;

@@ -23,6 +23,7 @@ import { refuseEnding } from './manager.ts';
 import { isRollbackPin } from './wanted.ts';
 import { writeRelease } from './write.ts';
 import type { Invocation } from '../cli/command.ts';
+import { pinnedNumber } from '../../engine/rollout/renders.ts';
 
 /** Ends the mark of a pin that replaces one of `release pin`, so that no `apply` ends it either. */
 const HELD = ',held';
@@ -90,7 +91,7 @@ function refuseSuspended({ metadata: { name, namespace = '' }, spec }: Release):
 function versionBefore(release: Release): Reference {
   const { pin } = release.spec;
   if ((isRollbackPin(release) || isRollbackPin(release, HELD)) && readinessOf(release).status !== 'True')
-    return parseReference(String(pin?.history ?? pin?.renderRef), 'spec.pin');
+    return parseReference(String(pinnedNumber(release) ?? pin?.renderRef), 'spec.pin');
   const versions = versionsOf(release);
   const pinned = release.status?.pin;
   const at = versions.findLastIndex(

@@ -12,6 +12,7 @@ import { remoteSource } from './remote.ts';
 import { withAllowEmpty, withHookTime, withRemoteLogin, withSettings } from './settings.ts';
 import { secretsOf, sourceOf, uploadNames } from './uploads.ts';
 import { namesValues, valuesOfHelm, type ValuesWish, withValues } from './values.ts';
+import { pinnedNumber } from '../../engine/rollout/renders.ts';
 
 export const APPLY_MANAGER = 'kubectl-convoy';
 
@@ -140,9 +141,11 @@ async function withRemote(
 }
 
 /** Whether `rollback` has set the pin of a Release. @param suffix what its mark has after the version */
-export function isRollbackPin({ metadata, spec: { pin } }: Release, suffix = ''): boolean {
-  const mark = metadata.annotations?.[ROLLBACK_PIN];
-  return pin !== undefined && mark === String(pin.history ?? pin.renderRef) + suffix;
+export function isRollbackPin(release: Release, suffix = ''): boolean {
+  const mark = release.metadata.annotations?.[ROLLBACK_PIN];
+  return [pinnedNumber(release), release.spec.pin?.renderRef].some(
+    (to) => to !== undefined && mark === `${to}${suffix}`,
+  );
 }
 
 /** The user has gone back from one input, and now gives another. */

@@ -7,6 +7,7 @@ import type { Offer } from './protocol.ts';
 import { standingNow } from './rows.ts';
 import type { Wish } from './wish.ts';
 import { isProven } from '../../engine/fleet/evidence/canary.ts';
+import { pinnedNumber } from '../../engine/rollout/renders.ts';
 
 type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<Wish, 'namespace' | 'name'> };
 
@@ -40,8 +41,9 @@ function offerOf(
 }
 
 /** What a sync applies: the pinned version, or else the source. */
-function wantedBy({ spec: { pin } }: Release): NonNullable<Draft['preview']> {
-  return pin === undefined ? {} : { to: String(pin.history ?? pin.renderRef) };
+function wantedBy(release: Release): NonNullable<Draft['preview']> {
+  const { pin } = release.spec;
+  return pin === undefined ? {} : { to: String(pinnedNumber(release) ?? pin.renderRef) };
 }
 
 function resume(release: Release): Draft {

@@ -4,6 +4,7 @@ import { type ApiResource, builtIn } from '../../kube/resource.ts';
 import { ApiError, unlessGone } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { pause, systemClock } from '../../runtime/time/clock.ts';
+import { SILENT_WEBHOOK } from '../../engine/admission/registration.ts';
 
 /** Field manager of all objects that `install` applies. It proves that an object may be deleted by `uninstall`. */
 export const INSTALLER = 'kubectl-convoy-install';
@@ -52,7 +53,6 @@ export async function applyObjects(
   await Promise.all(objects.map((object) => applyObject(client, object, options)));
 }
 
-const SILENT_WEBHOOK = /failed calling webhook "[^"]*\.convoy\.kumodo\.io"/;
 const PATIENCE = { tries: 60, pauseMs: 2_000 };
 
 /** For an object that Convoy's webhook checks. Just after its start, it may not have reached each API server, or be busy. */

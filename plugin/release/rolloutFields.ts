@@ -12,6 +12,7 @@ import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { conditionOf, timestamp } from '../../engine/status/conditions.ts';
 import { judgesStranded } from '../../engine/status/stranded.ts';
 import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
+import { pinnedNumber } from '../../engine/rollout/renders.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits, the rollout and the prune of a Release, as far as it has them. */
 export function rolloutFields(release: Release, page: Page): string[] {
@@ -65,7 +66,7 @@ function editedText(allowance: AllowedDrift, now: Date): string {
 
 function pinText(release: Release, now: Date): string {
   const { spec, status = {} } = release;
-  const number = spec.pin?.history;
+  const number = pinnedNumber(release);
   const renderRef = spec.pin?.renderRef ?? status.pin?.renderRef;
   const which = [
     ...(renderRef === undefined ? [] : [`render ${shortDigest(renderRef)}`]),

@@ -6,27 +6,21 @@ import type { ChartOutput } from '../../engine/chart/chart.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
-import { knownRender, occasionOf } from '../../engine/status/chartStatus.ts';
-import { answer, asIfOfHelm, type ChartCluster, editedOn, MAX_ANSWERS, objectsOn } from './cluster.ts';
+import { knownRender } from '../../engine/status/chartStatus.ts';
+import { asksCluster, CHART_FORMAT, occasionOf, type WantedChart } from '../../engine/status/installation.ts';
+import { type FirstRender, renderForCluster } from './installation.ts';
+import { answered, type Answering, type Step } from './answered.ts';
+import type { ChartCluster } from './cluster.ts';
 import { helmRecordOf } from './helmRecords.ts';
 import type { ChartWork } from './files.ts';
-import type { ChartSteps, TemplateStep } from './steps.ts';
+import type { Identified, Surveyed } from './steps.ts';
 
 /** What differs between the controller, `release diff` and the offline commands. */
-export interface ChartContext {
-  steps: ChartSteps;
-  /** Undefined offline. */
-  cluster: ChartCluster | undefined;
+export interface ChartContext extends Answering {
   /** Reads a stored output. @throws RenderUnreadable */
   load: (digest: string) => Promise<{ output: PackedRender; hidden: readonly string[] }>;
-  /** Gets the values of Secrets before any error can quote them. */
-  hide: (values: readonly string[]) => void;
   /** Id of the last request to render again. */
   rerender: string | undefined;
-  /** Renders a known input again, with other values in the Secrets that it looks up. */
-  blind?: Occasion;
-  /** The same for any input, to get an error that quotes none of them. */
-  isBlind?: boolean;
   /** Keeps a stored output although an object that it looks up is edited. */
   ignoresEdits?: boolean;
   /** Gets the outputs that helm would give again, and is asked before helm. */
@@ -54,36 +48,27 @@ export async function buildChart(
 ): Promise<BuiltChart> {
   const { status = {} } = release;
   const { steps, cluster, rerender, blind } = context;
-  const mayTakeOver = cluster !== undefined && blind === undefined && status.lastSuccessful === undefined;
-  const record = mayTakeOver
-    ? await helmRecordOf(cluster, work.input, release.metadata.namespace)
-    : undefined;
   const hasCluster = cluster !== undefined;
-  const identified = await steps.identify({ source, work, record, rerender, hasCluster });
-  const { isSame, lookups, missingTypes, decrypted, notes } = identified;
+  const identified = await steps.identify({ source, work, record: undefined, rerender, hasCluster });
+  const { lookups, missingTypes, decrypted, notes } = identified;
   context.hide(decrypted);
-  const helm =
-    record && isSame !== undefined ? { ...record, isSame: isSame && rerender === undefined } : undefined;
   const known = knownRender(status, identified);
-  const { revision, hooks, format } = blind ?? occasionOf(status, known, helm);
+  const installation = `${work.input.namespace}/${work.input.releaseName}`;
+  const wanted = { known, installation, isAbandoned: context.ignoresEdits === true };
   const { input = identified.input } = known ?? {};
-  const alias = input === identified.input ? undefined : identified.input;
-  const render = defined({ input, alias, revision, hooks, format });
-  const apiVersions = [...work.input.apiVersions, ...identified.types];
-  apiVersions.push(...subresourceTypes(cluster, format).filter((name) => !apiVersions.includes(name)));
-  const step = {
-    ...{ source, work: { ...work, input: { ...work.input, apiVersions } }, revision },
-    format: hasCluster ? format : undefined,
-    record: rerender === undefined ? helm : undefined,
-  };
-  const made = await (known?.output === undefined || blind !== undefined
-    ? firstOutput(release, step, { ...context, input, isShared: helm === undefined && blind === undefined })
-    : laterOutput(release, step, {
-        ...context,
-        digest: known.output,
-        isRevert: known.superseded === true,
-        lookups,
-      }));
+  const chart = { release, source, work, identified, wanted, input };
+  const isUnknown = hasCluster && blind === undefined && asksCluster(status, wanted);
+  const { occasion, made, latest } = await (isUnknown
+    ? asClusterSays(chart, { ...context, cluster })
+    : asStatusSays(chart, context));
+  const { revision, hooks, format } = occasion;
+  const render = defined({
+    ...{ input, installation, revision, hooks, format },
+    alias: input === identified.input ? undefined : identified.input,
+    helmRevision: latest,
+    hasInstallHooks: identified.hasInstallHooks || undefined,
+    lost: isUnknown || known?.superseded === true ? undefined : known?.lost,
+  });
   const { output } = made;
   const isStored = output.renderRef === known?.output;
   const listed = (names: string[] = []): string[] | undefined => (names.length === 0 ? undefined : names);
@@ -104,7 +89,88 @@ export async function buildChart(
 }
 
 type Owner = Pick<Release, 'metadata'>;
-type Step = Omit<TemplateStep, 'answers' | 'secrets' | 'running'>;
+
+/** A chart whose input is identified. */
+interface Identity {
+  release: Pick<Release, 'metadata' | 'status'>;
+  source: Files & ChartParts;
+  work: ChartWork;
+  identified: Identified;
+  wanted: WantedChart;
+  /** The digest by which the status knows it. */
+  input: string;
+}
+
+/** An input that was rendered before, or an upgrade. */
+async function asStatusSays(chart: Identity, context: ChartContext): Promise<FirstRender> {
+  const { release, identified, wanted, input } = chart;
+  const { known } = wanted;
+  const { blind, cluster } = context;
+  const occasion = blind ?? occasionOf(release.status ?? {}, wanted, undefined);
+  const step = stepFor(chart, cluster, occasion);
+  const isRevert = known?.superseded === true;
+  if (blind !== undefined) return { occasion, made: await answered(release, step, context) };
+  if (known?.output !== undefined) {
+    const made = await laterOutput(release, step, {
+      ...context,
+      digest: known.output,
+      isRevert,
+      lookups: identified.lookups,
+    });
+    return { occasion, made, latest: isRevert ? undefined : known.helmRevision };
+  }
+  if (known === undefined || isRevert)
+    return { occasion, made: await firstOutput(release, step, { ...context, input }) };
+  // If it has random values, its output was lost in a restore.
+  const made = await firstOutput(release, { ...step, keeps: { isSame: true } }, { ...context, input });
+  return { occasion, made, latest: known.helmRevision };
+}
+
+/** An input for an installation that the status does not know. */
+async function asClusterSays(
+  chart: Identity,
+  context: ChartContext & { cluster: ChartCluster },
+): Promise<FirstRender> {
+  const { release, source, work, identified, wanted, input } = chart;
+  const { status = {} } = release;
+  const { cluster, steps, rerender } = context;
+  const record = await helmRecordOf(cluster, work.input, release.metadata.namespace);
+  const helm = record && (await steps.identify({ source, work, record, rerender, hasCluster: false })).helm;
+  const isFresh = rerender !== status.chart?.rerender;
+  const lost =
+    status.chart?.renders.filter((one) => one.lost === true && one.installation === wanted.installation) ??
+    [];
+  const applied = lost.find(({ renderRef }) => renderRef === status.lastSuccessful?.renderRef);
+  const earlier = isFresh ? undefined : (applied ?? wanted.known ?? lost[0]);
+  const step = stepFor(chart, cluster, { revision: 1, format: CHART_FORMAT });
+  return await renderForCluster({
+    ...{ cluster, isFresh, readsRevision: identified.readsRevision },
+    helm: record && helm && { ...helm, record },
+    stored:
+      earlier?.output === undefined
+        ? undefined
+        : { output: await stored(earlier.output, context), isSame: earlier.input === input },
+    render: (variant) =>
+      variant.lists === true
+        ? firstOutput(release, { ...step, ...variant }, { ...context, input })
+        : answered(release, { ...step, ...variant }, context),
+    decide: (found) => occasionOf(status, wanted, found),
+  });
+}
+
+function stepFor(
+  { source, work, identified }: Identity,
+  cluster: ChartCluster | undefined,
+  { revision, format }: Occasion,
+): Step {
+  const apiVersions = [...work.input.apiVersions, ...identified.types];
+  apiVersions.push(...subresourceTypes(cluster, format).filter((name) => !apiVersions.includes(name)));
+  return {
+    ...{ source, work: { ...work, input: { ...work.input, apiVersions } }, revision },
+    format: cluster && format,
+    record: undefined,
+  };
+}
 
 /** helm also lists the kinds of subresources, such as `apps/v1/Scale`. Inputs from before format 5 keep the list that they had. */
 function subresourceTypes(cluster: ChartCluster | undefined, format = 0): string[] {
@@ -115,13 +181,12 @@ function subresourceTypes(cluster: ChartCluster | undefined, format = 0): string
   return [...new Set(names)].sort();
 }
 
-/** The output of an input that has no stored one. @param isShared whether other renders of this process may use it */
+/** The output of an input that has no stored one. Other renders of this process may use it. */
 async function firstOutput(
   release: Owner,
   step: Step,
-  { input, isShared, ...context }: ChartContext & { input: string; isShared: boolean },
-): Promise<ChartOutput> {
-  const repeatable = isShared ? context.repeatable : undefined;
+  { input, repeatable, ...context }: ChartContext & { input: string },
+): Promise<ChartOutput & Surveyed> {
   const id = JSON.stringify([
     input,
     step.revision,
@@ -129,7 +194,9 @@ async function firstOutput(
     step.work.input.apiVersions,
     step.format,
   ]);
-  const made = repeatable?.get(id) ?? (await answered(release, step, context));
+  const known = repeatable?.get(id);
+  if (known !== undefined && (step.lists !== true || 'sought' in known)) return known;
+  const made = await answered(release, step, context);
   if (made.isRepeatable) repeatable?.set(id, made);
   return made;
 }
@@ -163,49 +230,5 @@ async function stored(digest: string, { load, hide }: ChartContext): Promise<Pac
       `its stored output cannot be read: ${error.why}`,
       'restore it, or render the chart again with new random values: kubectl convoy release sync NAME --rerender',
     );
-  }
-}
-
-const MAX_LOOKUPS = 100;
-const MAX_MS = 120_000;
-
-/** Runs helm until it has no more questions. */
-async function answered(
-  release: Owner,
-  step: Step,
-  { steps, cluster, hide, blind, isBlind = blind !== undefined }: ChartContext,
-): Promise<ChartOutput> {
-  const answers = new Map<string, string>();
-  const startedMs = performance.now();
-  let secrets: string[] = [];
-  let room = MAX_ANSWERS;
-  let running: TemplateStep['running'];
-  for (let count = 0; ; count++) {
-    const outcome = await steps.template({ ...step, answers: cluster && answers, secrets, running });
-    if ('output' in outcome) return outcome;
-    if ('wanted' in outcome) {
-      const { wanted } = outcome;
-      if (cluster === undefined) running = [];
-      else
-        running = await (step.earlier === undefined
-          ? objectsOn(cluster, wanted.slice(0, MAX_LOOKUPS))
-          : editedOn(cluster, wanted));
-      continue;
-    }
-    if (cluster === undefined || count >= MAX_LOOKUPS || performance.now() - startedMs > MAX_MS)
-      throw problem(
-        'the chart',
-        `it still calls lookup after ${count} answers, and the limit is ${MAX_LOOKUPS} or ${MAX_MS / 1000}s`,
-        'look up one list instead of each object, and use no random name',
-      );
-    const found = await answer(cluster, outcome.question, {
-      room,
-      isBlind,
-      asHelm: (object) => asIfOfHelm(object, release, step.work.input),
-    });
-    hide(found.secrets);
-    secrets = secrets.concat(found.secrets);
-    room -= found.text.length;
-    answers.set(outcome.question.key, found.text);
   }
 }

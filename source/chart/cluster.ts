@@ -7,7 +7,7 @@ import { isSecretObject } from '../../engine/source/secretObject.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
-import type { ApiResource } from '../../kube/resource.ts';
+import { type ApiResource, NameError } from '../../kube/resource.ts';
 import type { ChartInput } from '../programs/helm.ts';
 import { unreadable } from '../read/unreadable.ts';
 import { MANAGED_BY_LABEL } from '../../api/annotations.ts';
@@ -23,7 +23,7 @@ import { isDefinition } from '../../engine/objects/types.ts';
 export interface ChartCluster {
   /** Such as `v1.37.2`; undefined if it is not known. */
   version: string | undefined;
-  served: readonly Pick<ApiResource, 'group' | 'version' | 'kind' | 'subresourceKinds'>[];
+  served: readonly Pick<ApiResource, 'group' | 'version' | 'kind' | 'namespaced' | 'subresourceKinds'>[];
   /** With the identity that the Release acts as. */
   client: KubeClient;
   discovery: Discovery;
@@ -127,10 +127,12 @@ export async function objectsOn(cluster: ChartCluster, wanted: readonly Lookup[]
   const find = async (lookup: Lookup): Promise<KubeObject[]> => {
     const { kind, name } = lookup;
     try {
-      const found = await read(cluster, lookup, (object) => object);
+      const found = await read(cluster, lookup, withoutManagedFields);
       return found === undefined ? [] : [found as KubeObject];
     } catch (error) {
-      throw unreadable(error, `${kind} ${name}, whose random values the takeover keeps,`);
+      // The render reports a name that no object can have.
+      if (error instanceof NameError) return [];
+      throw unreadable(error, `${kind} ${name}, which shows what is installed,`);
     }
   };
   return (await pMap(wanted, find, { concurrency: 8 })).flat();

@@ -4,8 +4,16 @@ import { valueAt } from '../../engine/objects/pointer.ts';
 import { textOf, type ChartOutput } from '../../engine/chart/chart.ts';
 import { packRender, type PackedRender, unpackRender } from '../../api/storedRender.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { type HelmRecord, isRecorded, readRecord, type Recorded } from '../../engine/chart/helmRecord.ts';
+import {
+  type HelmRecord,
+  isRecorded,
+  readRecord,
+  type Recorded,
+  renderedRevision,
+} from '../../engine/chart/helmRecord.ts';
 import { RandomValues } from '../../engine/chart/randomValues.ts';
+import { objectsIn } from '../../engine/chart/output.ts';
+import { isRunning, revisionOf, type Sought, soughtIn } from '../../engine/chart/running.ts';
 import { takenOver } from '../../engine/chart/takeover.ts';
 import { mapTemplates, withSortedKeys } from '../../engine/chart/templates.ts';
 import { kindsLookedUp, type Lookup, type Question } from '../../engine/chart/lookups.ts';
@@ -19,8 +27,10 @@ import { formerDigests, inputDigest } from './input.ts';
 import {
   type ChartState,
   givenIn,
+  hasInstallHooks,
   isRepeatable,
   ownTypes,
+  readsRevision,
   template,
   templateAgain,
   typesAskedFor,
@@ -51,8 +61,12 @@ export interface Identified {
   formerInputs: string[];
   /** Types that the chart itself adds to those of the cluster. */
   types: string[];
-  /** Whether the Helm release has deployed the same chart and values; undefined if there is none for this namespace. */
-  isSame: boolean | undefined;
+  /** Undefined if there is no Helm release for this namespace. */
+  helm: OfHelm | undefined;
+  /** Whether its templates can tell an install from an upgrade. */
+  readsRevision: boolean;
+  /** See the field in the status. */
+  hasInstallHooks: boolean;
   /** See kindsLookedUp. */
   lookups: string[];
   /** Types that its templates ask for, and that are not served. */
@@ -63,6 +77,15 @@ export interface Identified {
   notes: string[];
 }
 
+/** What a record of Helm says. */
+export interface OfHelm {
+  /** Whether it has deployed the same chart and values. */
+  isSame: boolean;
+  /** See renderedRevision. */
+  revision: number;
+  sought: Sought[];
+}
+
 export interface TemplateStep extends Step, ChartState {
   /** Values of the Secrets among the answers. */
   secrets: readonly string[];
@@ -70,9 +93,25 @@ export interface TemplateStep extends Step, ChartState {
   earlier?: { output: PackedRender; lookups?: readonly string[] } | undefined;
   /** The live objects that the step has asked for, as far as they exist. */
   running: readonly KubeObject[] | undefined;
+  /** Keeps the random values of the live objects, or else those of a stored output. `isSame`: they are of this input. */
+  keeps?: { stored?: PackedRender | undefined; isSame: boolean; compares?: boolean } | undefined;
+  /** Asks for `sought`. */
+  lists?: boolean;
+  /** The output for an install, to ask for `shownRevision`. */
+  install?: PackedRender;
 }
 
-export type Templated = { question: Question } | { wanted: Lookup[] } | ChartOutput;
+/** What a step finds out about an installation. */
+export interface Surveyed {
+  /** The objects of the output; none if an install is the same as an upgrade. */
+  sought?: Sought[];
+  /** See revisionOf. */
+  shownRevision?: number;
+  /** With `keeps.compares`: whether the output changes none of the running objects. */
+  isRunning?: boolean;
+}
+
+export type Templated = { question: Question } | { wanted: Lookup[] } | (ChartOutput & Surveyed);
 
 export interface ChartSteps {
   /** @throws RenderError, SourceError */
@@ -105,7 +144,9 @@ async function identify(
     formerInputs: formerDigests(chart, step.rerender),
     types,
     missingTypes: missingTypes.slice(0, MAX_MISSING_TYPES),
-    isSame: likeHelm(step, chart),
+    helm: ofHelm(step, chart),
+    readsRevision: readsRevision(chart),
+    hasInstallHooks: hasInstallHooks(chart),
     lookups: kindsLookedUp(chart.files, givenIn(chart.input)),
     decrypted: decryption.secrets,
     notes: withOwnSchemas(chart.files, chart.folder).notes,
@@ -126,20 +167,54 @@ async function templated(
     return await templatedAgain(chart, { ...step, secrets }, step.earlier, signal);
   const outcome = await template(chart, step, signal);
   if ('question' in outcome) return outcome;
-  const isPlain = await isRepeatable(chart, step, { ...outcome, signal });
-  const made = (texts: readonly TextFile[], notes: string[]): Templated =>
-    isPlain && texts === outcome.texts && versioned === own
-      ? { output: packed(texts, []), isRepeatable: true, notes }
-      : { output: packed(texts, secrets), isRepeatable: false, notes };
-  if (recorded === undefined) return made(outcome.texts, []);
+  const isPlain = step.install === undefined && (await isRepeatable(chart, step, { ...outcome, signal }));
+  const keeps = recorded === undefined ? step.keeps : { isSame: ofHelm(step, versioned)?.isSame === true };
+  const stored = keeps?.stored && (await unpacked(keeps.stored));
+  const made = async (texts: readonly TextFile[], notes: string[]): Promise<Templated> => {
+    const isSame = isPlain && texts === outcome.texts && versioned === own;
+    const output = packed(texts, isSame ? [] : [...secrets, ...(stored?.hidden ?? [])]);
+    return { output, isRepeatable: isSame, notes, ...(await surveyed(step, chart, { texts, isPlain })) };
+  };
+  if (keeps === undefined || (isPlain && recorded === undefined)) return await made(outcome.texts, []);
   const again = isPlain ? outcome : await templateAgain(chart, step, signal);
   if ('question' in again) return again;
   const random = new RandomValues(outcome.texts, again.texts, chart.input.namespace);
   const wanted = random.holders();
   if (step.running === undefined && wanted.length > 0) return { wanted };
-  const isSame = likeHelm(step, versioned) === true;
-  const { texts, notes } = takenOver(random, recorded, { running: step.running ?? [], isSame });
-  return made(texts, notes);
+  const { texts, notes } = takenOver(random, recorded ?? {}, {
+    running: [...(step.running ?? []), ...objectsIn(stored?.texts ?? [])],
+    isSame: keeps.isSame,
+    keepsChecksums: !isPlain && (keeps.isSame || keeps.compares === true),
+  });
+  return await made(texts, notes);
+}
+
+/** Hooks and Jobs. */
+const RUNS_ONCE = /helm\.sh\/hook["']?:(?! *["']?test)|kind["']?: *["']?Job/;
+
+async function surveyed(
+  { lists, install, keeps, running = [] }: TemplateStep,
+  chart: Chart,
+  { texts, isPlain }: { texts: readonly TextFile[]; isPlain: boolean },
+): Promise<Surveyed> {
+  const { namespace } = chart.input;
+  if (keeps?.compares === true) return { isRunning: isRunning(texts, running, namespace) };
+  if (install !== undefined)
+    return {
+      shownRevision: revisionOf(
+        { install: (await unpacked(install)).texts, upgrade: texts },
+        running,
+        namespace,
+      ),
+    };
+  if (lists !== true) return {};
+  const matters = !isPlain || readsRevision(chart) || texts.some(({ text }) => RUNS_ONCE.test(text));
+  return { sought: matters ? soughtIn(texts, namespace) : [] };
+}
+
+async function unpacked(output: PackedRender): Promise<{ texts: TextFile[]; hidden: readonly string[] }> {
+  const { text, hidden } = await unpackRender(output);
+  return { texts: JSON.parse(text) as TextFile[], hidden };
 }
 
 async function templatedAgain(
@@ -148,8 +223,8 @@ async function templatedAgain(
   { output, lookups }: NonNullable<TemplateStep['earlier']>,
   signal: AbortSignal,
 ): Promise<Templated> {
-  const { text, hidden } = await unpackRender(output);
-  const again = { chart, state: step, stored: JSON.parse(text) as TextFile[], signal };
+  const { texts: stored, hidden } = await unpacked(output);
+  const again = { chart, state: step, stored, signal };
   const outcome = await (lookups === undefined ? reverted(again) : withEdits(again, lookups, step.running));
   if (outcome === undefined) return { output, isRepeatable: false, notes: [] };
   if (!('texts' in outcome)) return outcome;
@@ -176,15 +251,16 @@ function withVersionOf(recorded: Recorded | undefined, chart: Chart): Chart {
     : { ...chart, files: chart.files.map((one) => (one === file ? { ...file, content } : one)) };
 }
 
-function likeHelm({ record }: Step, { files, folder, input }: Chart): boolean | undefined {
+function ofHelm({ record }: Step, { files, folder, input }: Chart): OfHelm | undefined {
   if (record === undefined) return undefined;
   const recorded = readRecord(record.data);
   if (record.isElsewhere && recorded?.namespace !== input.namespace) return undefined;
-  return (
+  const isSame =
     record.status === 'deployed' &&
     recorded !== undefined &&
-    isRecorded(recorded, files, { folder, ...input })
-  );
+    isRecorded(recorded, files, { folder, ...input });
+  const sought = soughtIn([{ path: '', text: recorded?.manifest ?? '' }], input.namespace);
+  return { isSame, revision: renderedRevision(record, recorded), sought };
 }
 
 /** Of the Secrets that the chart has read, it keeps only what its texts contain anyway. */

@@ -124,6 +124,23 @@ export function typesAskedFor({ files, folder }: Chart): string[] {
   return [...new Set(names)].sort().sort((a, b) => isBuiltIn(a) - isBuiltIn(b));
 }
 
+/** Whether a template or a value asks if this is an install. */
+export function readsRevision(chart: Chart): boolean {
+  return templatesOf(chart).some((text) => /\.(?:IsInstall|IsUpgrade|Revision)\b/.test(text));
+}
+
+/** Whether the text of the chart names a hook that runs at an install, but not at an upgrade. */
+export function hasInstallHooks(chart: Chart): boolean {
+  const lines = templatesOf(chart).flatMap((text) => text.match(/helm\.sh\/hook["']?:.{0,200}/g) ?? []);
+  return lines.some((line) => /(?:pre|post)-install/i.test(line) && !/upgrade/i.test(line));
+}
+
+function templatesOf({ files, folder, input }: Chart): string[] {
+  const isRead = ({ path }: SourceFile): boolean =>
+    partOfChart(path, folder) === 'template' || path.endsWith('values.yaml');
+  return [...files.filter(isRead).map(textOf), ...givenIn(input)];
+}
+
 const TYPE_NAME = /["`]([a-z][a-z0-9.-]{0,252}\/v\d[a-z0-9]{0,20}(?:\/[A-Z]\w{0,62})?)["`]/g;
 
 function typesOf(spec: unknown): string[] {

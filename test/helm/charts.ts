@@ -38,6 +38,9 @@ export interface Edition {
   note: number;
 }
 
+/** The objects of the release `app--3` are named like `web--3`. */
+const SUFFIX = '{{ trimPrefix "app" $.Release.Name }}';
+
 const PHASES = [
   'pre-install,pre-upgrade',
   'pre-install,pre-upgrade',
@@ -115,11 +118,11 @@ const SCHEMA = String.raw`{"properties": {"color": {"type": "string", "descripti
 /** helm sees at once that a Pod crashes. For the pods of a Deployment it waits until its timeout. */
 const WEB = `apiVersion: apps/v1
 kind: Deployment
-metadata: {name: web}
+metadata: {name: web${SUFFIX} }
 spec:
-  selector: {matchLabels: {app: web}}
+  selector: {matchLabels: {app: web${SUFFIX} }}
   template:
-    metadata: {labels: {app: web}}
+    metadata: {labels: {app: web${SUFFIX} }}
     spec:
       containers:
         - {name: a, image: a, args: ["{{ .Values.color }}", "{{ .Values.limit }}", {{ toJson .Values.security | quote }}]}
@@ -132,10 +135,10 @@ spec: {containers: [{name: a, image: a}]}
 {{ end }}
 `;
 
-const PASSWORD = `{{ $old := lookup "v1" "Secret" .Release.Namespace "db" }}
+const PASSWORD = `{{ $old := lookup "v1" "Secret" .Release.Namespace (replace "app" "db" .Release.Name) }}
 apiVersion: v1
 kind: Secret
-metadata: {name: db}
+metadata: {name: db${SUFFIX} }
 data: {random: {{ .Values.password | b64enc | default (dig "data" "random" (randAlphaNum 20 | b64enc) $old) }}}
 `;
 
@@ -144,7 +147,7 @@ const SITUATION = `{{ $types := list }}
 {{ range .Capabilities.APIVersions }}{{ if not (contains "example" .) }}{{ $types = append $types . }}{{ end }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: situation}
+metadata: {name: situation${SUFFIX} }
 data:
   release: {{ omit .Release "Revision" | toJson | replace .Release.Namespace "NAMESPACE" | quote }}
   revision: "{{ .Release.Revision }}"
@@ -158,31 +161,31 @@ const TWIN = `{{ range until 2 }}
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: twin}
+metadata: {name: twin${SUFFIX} }
 {{ end }}
 `;
 
 const TOKEN = `{{ $token := randAlphaNum 20 }}
 apiVersion: v1
 kind: Secret
-metadata: {name: token}
+metadata: {name: token${SUFFIX} }
 stringData: {random: "{{ $token }}", url: "db://app:{{ $token }}@{{ .Values.color }}/shop"}
 `;
 
 function settingsOf({ keep, hasSubchart }: Shape, version: number): string {
   return `apiVersion: v1
 kind: ConfigMap
-metadata: {name: settings}
+metadata: {name: settings${SUFFIX} }
 data: {color: "{{ .Values.color }}", edition: "${hasSubchart ? 1 : version}", files: "{{ len (.Files.Glob "env/*") }}"}
 {{ if .Values.extras }}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: data, annotations: {${keep && `helm.sh/resource-policy: ${keep}`}}}
+metadata: {name: data${SUFFIX}, annotations: {${keep && `helm.sh/resource-policy: ${keep}`}}}
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: extra}
+metadata: {name: extra${SUFFIX} }
 {{ end }}
 `;
 }
@@ -201,7 +204,7 @@ function hookOf({ name, kind, phases, policy, weight, isRandom }: DrawnHook): st
     ConfigMap: 'data: {color: "{{ .Values.color }}"}',
     Secret: `stringData: {color: "{{ .Values.color }}", ${isRandom ? 'random: "{{ randAlphaNum 20 }}"' : ''}}`,
   };
-  const metadata = `{name: ${name}, annotations: {${annotations}, ${kind === 'Pod' ? fate : ''} }}`;
+  const metadata = `{name: ${name}${SUFFIX}, annotations: {${annotations}, ${kind === 'Pod' ? fate : ''} }}`;
   return `apiVersion: ${kind === 'Job' ? 'batch/v1' : 'v1'}\nkind: ${kind}\nmetadata: ${metadata}\n${bodies[kind] ?? ''}\n`;
 }
 
@@ -242,7 +245,7 @@ function subchartOf(version: number): Buffer {
     { path: 'db/scripts/init.sql', content: 'create table orders' },
     {
       path: 'db/templates/init.yaml',
-      content: `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: init}\ndata: ${data}\n`,
+      content: `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: init${SUFFIX} }\ndata: ${data}\n`,
     },
   ]);
 }

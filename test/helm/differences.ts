@@ -78,6 +78,21 @@ export const DIFFERENCES: readonly Difference[] = [
       return fact.endsWith(' random') && helm === past[at]?.input && convoy === past[at - 1]?.facts[fact];
     },
   },
+  {
+    row: [
+      'an install on a rebuilt target, or beside kept objects and hooks',
+      'makes new random values',
+      'keeps them',
+    ],
+    explains: ({ fact, convoy, past }) =>
+      fact.endsWith(' random') &&
+      past.some(
+        ({ step, facts }, at) =>
+          (step.is === 'install' || step.is === 'emptied target') &&
+          convoy !== undefined &&
+          [facts, past[at - 1]?.facts].every((one) => one?.[fact] === convoy),
+      ),
+  },
   { row: ['a takeover switches an object off', 'deletes it', 'leaves it, with a warning'] },
   {
     row: [

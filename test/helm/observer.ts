@@ -12,7 +12,7 @@ const KINDS = {
   Job: '/apis/batch/v1/namespaces/*/jobs',
   Deployment: '/apis/apps/v1/namespaces/*/deployments',
 };
-const OF_THE_CHART = /^(?:web|settings|data|extra|db|token|init|situation|twin|[az]-hook-\d)$/;
+const OF_THE_CHART = /^(?:web|settings|data|extra|db|token|init|situation|twin|[az]-hook-\d)(--\d+)?$/;
 
 const FAIL = 'convoy.kumodo.io/test-fail';
 
@@ -27,7 +27,8 @@ interface Spec {
 export class Observer {
   readonly #place: Place;
   readonly #stop = new AbortController();
-  readonly #watches: Promise<void>[];
+  /** By namespace. */
+  readonly #watches = new Map<string, Promise<unknown>>();
   readonly #uids = new Set<unknown>();
   readonly #runs = new Map<unknown, { name: string; at: number }>();
   #reportedRuns = 0;
@@ -36,6 +37,16 @@ export class Observer {
 
   constructor(place: Place) {
     this.#place = place;
+    this.follow();
+  }
+
+  /** Watches the present target. */
+  follow(): void {
+    const {
+      cluster,
+      target: { namespace },
+    } = this.#place;
+    if (this.#watches.has(namespace)) return;
     const ran = async ({ kind, metadata, status }: ApiObject) => {
       const { name, uid, resourceVersion, annotations = {} } = metadata;
       if (!OF_THE_CHART.test(name)) return;
@@ -47,23 +58,30 @@ export class Observer {
         FAIL in (annotations as object)
       )
         return;
-      const path = `${KINDS.Pod.replace('*', place.namespace)}/${name}/status`;
-      await place.cluster.api.request('PATCH', path, { metadata: { uid }, status: { phase: 'Succeeded' } });
+      const path = `${KINDS.Pod.replace('*', namespace)}/${name}/status`;
+      await cluster.api.request('PATCH', path, { metadata: { uid }, status: { phase: 'Succeeded' } });
     };
-    this.#watches = [KINDS.Job, KINDS.Pod].map((path) =>
-      place.cluster.api.follow(path.replace('*', place.namespace), ran, this.#stop.signal),
+    const watches = [KINDS.Job, KINDS.Pod].map((path) =>
+      cluster.api.follow(path.replace('*', namespace), ran, this.#stop.signal),
     );
+    this.#watches.set(namespace, Promise.all(watches));
   }
 
   /** @param input names the input of the step */
   async facts(input: string): Promise<Facts> {
-    const { cluster, namespace, sequence } = this.#place;
+    const { cluster, target, sequence } = this.#place;
     const facts: Facts = {};
     for (const [kind, path] of Object.entries(KINDS)) {
-      const { items } = await cluster.api.must('GET', path.replace('*', namespace));
+      const { items } = await cluster.api.must('GET', path.replace('*', target.namespace));
       for (const object of items as ApiObject[]) {
-        const { name, uid, deletionTimestamp } = object.metadata;
-        if (!OF_THE_CHART.test(name) || deletionTimestamp !== undefined) continue;
+        const { uid, deletionTimestamp } = object.metadata;
+        const [name = ''] = object.metadata.name.split('--');
+        if (
+          !OF_THE_CHART.test(name) ||
+          object.metadata.name !== name + target.suffix ||
+          deletionTimestamp !== undefined
+        )
+          continue;
         const found = { isNew: !this.#uids.has(uid), ...this.#contentOf(kind, object, input) };
         for (const [what, value] of Object.entries(found)) facts[`${kind} ${name} ${what}`] = value;
         this.#uids.add(uid);
@@ -88,7 +106,7 @@ export class Observer {
 
   async end(): Promise<void> {
     this.#stop.abort();
-    await Promise.all(this.#watches);
+    await Promise.all(this.#watches.values());
     for (const plural of ['things', 'parts'])
       await this.#place.cluster.api.request('DELETE', this.#crd(plural));
   }

@@ -1,13 +1,14 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { expect } from 'vitest';
 import type { Cluster } from '../controlplane/cluster.ts';
 import { createNamespace } from '../controlplane/fixture.ts';
 import { releasesPath } from '../support/releases.ts';
 import { type Comparison, DIFFERENCES } from './differences.ts';
 import { type Facts, Observer } from './observer.ts';
 import { idOf, type Sequence, type Step } from './sequences.ts';
-import { Convoy, Helm, type Place, type Tool } from './sides.ts';
+import { Convoy, Helm, pathOf, type Place, type Tool } from './sides.ts';
 
 /**
  * Plays a sequence with helm in one namespace, and with Convoy in another one.
@@ -61,7 +62,9 @@ class Side {
   static async open(cluster: Cluster, sequence: Sequence, tool: 'helm' | 'convoy'): Promise<Side> {
     const namespace = await createNamespace(cluster.api, tool);
     const folder = await mkdtemp(join(tmpdir(), 'convoy-like-helm-'));
-    return new Side({ cluster, namespace, folder, sequence }, tool);
+    const isApart = sequence.steps.some(({ is }) => is === 'emptied target');
+    const target = { namespace: isApart ? await createNamespace(cluster.api, tool) : namespace, suffix: '' };
+    return new Side({ cluster, namespace, target, folder, sequence }, tool);
   }
 
   private constructor(place: Place, tool: 'helm' | 'convoy') {
@@ -84,22 +87,49 @@ class Side {
   }
 
   async close(): Promise<void> {
-    const { cluster, namespace, folder } = this.#place;
+    const { cluster, namespace, target, folder } = this.#place;
     await this.#observer.end();
     await cluster.api.must('DELETE', releasesPath(namespace), { propagationPolicy: 'Orphan' });
-    await cluster.api.must('DELETE', `/apis/apps/v1/namespaces/${namespace}/deployments`);
+    await cluster.api.must('DELETE', `/apis/apps/v1/namespaces/${target.namespace}/deployments`);
     await rm(folder, { recursive: true });
   }
 
+  async #rebuild(): Promise<void> {
+    const { cluster, target } = this.#place;
+    const path = `/api/v1/namespaces/${target.namespace}`;
+    await cluster.api.must('DELETE', path);
+    await expect.poll(async () => (await cluster.api.request('GET', path)).status).toBe(404);
+    await cluster.api.must('POST', '/api/v1/namespaces', { metadata: { name: target.namespace } });
+    // Until it exists, no Pod is admitted.
+    await expect
+      .poll(async () => (await cluster.api.request('GET', `${path}/serviceaccounts/default`)).status)
+      .toBe(200);
+  }
+
   async #act(tool: Tool, step: Step, index: number): Promise<string> {
+    if ('isLoss' in step) {
+      this.#helm.skip(index);
+      return (await this.#convoy?.lose(step.is, index)) ?? '';
+    }
+    if (step.is === 'emptied target') await this.#rebuild();
+    if (step.is === 'other name' || step.is === 'other namespace') {
+      const { cluster, target: old } = this.#place;
+      this.#place.target =
+        step.is === 'other name'
+          ? { ...old, suffix: `--${index}` }
+          : { ...old, namespace: await createNamespace(cluster.api, 'moved') };
+      this.#observer.follow();
+      const failure = await tool.apply(step.input, step.outcome, index);
+      return failure + (tool === this.#helm ? await this.#helm.remove(old) : '');
+    }
     if ('outcome' in step) return await tool.apply(step.input, step.outcome, index);
     if (step.is === 'pin') return await tool.pin(step.to);
     if (step.is === 'rotation by hand') return await tool.rotate(step.password);
     if (step.is === 'delete') return await tool.delete();
     if (!('input' in step)) {
-      const { cluster, namespace } = this.#place;
+      const { cluster, target } = this.#place;
       const metadata = { annotations: { 'helm.sh/resource-policy': 'keep' } };
-      await cluster.api.must('PATCH', `/api/v1/namespaces/${namespace}/configmaps/data`, { metadata });
+      await cluster.api.must('PATCH', pathOf(target, 'configmaps/data'), { metadata });
     } else if (tool === this.#helm) this.#helm.skip(index);
     else return await tool.apply(step.input, 'ok', index);
     return '';

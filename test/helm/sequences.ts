@@ -1,5 +1,6 @@
 import { type Chance, chanceOf } from './chance.ts';
 import { drawShape, type Edition, runsToEnd, type Shape } from './charts.ts';
+import type { Loss } from './losses.ts';
 
 export interface Values {
   color: string | number;
@@ -20,10 +21,16 @@ export interface Input {
 /** `before`: a hook before the apply fails. `after`: the pods, or a hook after the apply. `refused`: the schema rejects the values. */
 export type Outcome = 'ok' | 'before' | 'after' | 'refused';
 
+/** The steps that are installs for both tools. */
+export const INSTALLS = ['install', 'other name', 'other namespace', 'emptied target'] as const;
+type Applying = (typeof INSTALLS)[number] | 'change' | 'revert' | 'takeover';
+
 export type Step =
-  | { is: 'install' | 'change' | 'revert' | 'takeover'; input: Input; outcome: Outcome }
+  | { is: Applying; input: Input; outcome: Outcome }
   /** Nothing that Helm would see has changed, so nobody runs it. */
   | { is: 'edit of an ignored file' | 'takeover as it is' | 'revert of what was refused'; input: Input }
+  /** Only Convoy loses something. */
+  | { is: Loss; isLoss: true }
   | { is: 'pin'; to: number }
   | { is: 'rotation by hand'; password: string }
   | { is: 'keep by hand' | 'delete' };
@@ -87,7 +94,12 @@ class Story {
     const { is, upTo } = this.#chance;
     if (is(0.4)) this.#takeOver();
     else this.#apply('install', this.#input);
-    for (let left = 2 + upTo(2); left > 0; left--) this.#next();
+    for (let left = 2 + upTo(2); left > 0; left--) {
+      if (is(0.4)) this.#lose();
+      if (this.#state === 'ok' && is(0.15)) this.#installAgain();
+      else this.#next();
+    }
+    if (!this.#steps.some((step) => 'isLoss' in step)) this.#lose();
     // Helm takes its delete hooks from a version that was never applied.
     if (this.#state !== 'before' && is(0.6)) this.#steps.push({ is: 'delete' });
     return this.#steps;
@@ -107,6 +119,25 @@ class Story {
       return;
     }
     this.#apply('takeover', this.#state === 'ok' && is(0.5) ? this.#newEdition(this.#input) : this.#with({}));
+  }
+
+  #lose(): void {
+    // Only the inventory knows of failed and earlier versions.
+    const all = this.#state === 'ok' ? (['restore without inventory'] as const) : [];
+    const is = this.#chance.one(['restore without status', 'new child of a parent', ...all] as const);
+    if (is === 'restore without inventory')
+      this.#good.splice(0, Infinity, { at: this.#steps.length, input: this.#input });
+    this.#steps.push({ is, isLoss: true });
+  }
+
+  #installAgain(): void {
+    // For helm, a CRD among the templates belongs to one name and namespace.
+    const is = this.#chance.one(
+      this.#shape.templatedCrd === 'none' ? INSTALLS : (['install', 'emptied target'] as const),
+    );
+    if (is === 'install') this.#steps.push({ is: 'delete' });
+    this.#good.length = 0;
+    this.#apply(is, is === 'emptied target' ? this.#input : this.#with({}));
   }
 
   #next(): void {
@@ -192,7 +223,7 @@ class Story {
     return { edition: { ...edition, version: this.#steps.length + 1 }, values };
   }
 
-  #apply(is: 'install' | 'change' | 'revert' | 'takeover', input: Input, outcome: Outcome = 'ok'): void {
+  #apply(is: Applying, input: Input, outcome: Outcome = 'ok'): void {
     if (outcome === 'ok') this.#good.push({ at: this.#steps.length, input });
     this.#steps.push({ is, input, outcome });
     this.#input = input;

@@ -9,12 +9,15 @@ import type { Cluster } from '../controlplane/cluster.ts';
 import { WAIT_LIMIT_MS } from '../controlplane/limits.ts';
 import { Releases } from '../integration/controller/fixture.ts';
 import { filesOf } from './charts.ts';
+import { lose, type Loss } from './losses.ts';
 import type { Input, Outcome, Sequence } from './sequences.ts';
 
-/** One namespace, in which a sequence is played. */
+/** Where a sequence is played. */
 export interface Place {
   cluster: Cluster;
   namespace: string;
+  /** The installation: the namespace of its objects, and what its name has after `app`. */
+  target: { namespace: string; suffix: string };
   folder: string;
   sequence: Sequence;
 }
@@ -29,6 +32,10 @@ export interface Tool {
 
 export function groupIn({ namespace }: Place): string {
   return `${namespace}.example.com`;
+}
+
+export function pathOf({ namespace, suffix }: Place['target'], object: string): string {
+  return `/api/v1/namespaces/${namespace}/${object}${suffix}`;
 }
 
 async function writeChart(place: Place, { edition }: Input, build = ''): Promise<string> {
@@ -47,8 +54,8 @@ function valuesOf({ isSet }: Sequence, { values }: Input): { values: object; set
   return isSet ? { values: rest, set: [`limit=${limit}`] } : { values, set: [] };
 }
 
-async function editPassword({ cluster, namespace }: Place, random: string): Promise<void> {
-  await cluster.api.must('PATCH', `/api/v1/namespaces/${namespace}/secrets/db`, { stringData: { random } });
+async function editPassword(place: Place, random: string): Promise<void> {
+  await place.cluster.api.must('PATCH', pathOf(place.target, 'secrets/db'), { stringData: { random } });
 }
 
 export class Helm implements Tool {
@@ -69,7 +76,7 @@ export class Helm implements Tool {
     await writeFile(join(folder, 'values.json'), JSON.stringify(values));
     const rollsBack = sequence.rollsBack && outcome === 'after' && !this.isLeaving;
     const { said, failure } = await this.#run([
-      ...['upgrade', '--install', 'app', chart, '--values', join(folder, 'values.json')],
+      ...['upgrade', '--install', this.#name, chart, '--values', join(folder, 'values.json')],
       ...set.map((text) => `--set=${text}`),
       '--disable-openapi-validation',
       // Helm 4 would stop at a password that was edited by hand.
@@ -86,7 +93,7 @@ export class Helm implements Tool {
   }
 
   async pin(step: number): Promise<string> {
-    return (await this.#run(['rollback', 'app', this.#revisions.get(step) ?? '', '--force-conflicts']))
+    return (await this.#run(['rollback', this.#name, this.#revisions.get(step) ?? '', '--force-conflicts']))
       .failure;
   }
 
@@ -96,18 +103,30 @@ export class Helm implements Tool {
   }
 
   async delete(): Promise<string> {
-    return (await this.#run(['uninstall', 'app'])).failure;
+    return (await this.#run(['uninstall', this.#name])).failure;
+  }
+
+  /** Deletes the objects of the installation that another one has replaced. */
+  async remove({ namespace, suffix }: Place['target']): Promise<string> {
+    return (await this.#run(['uninstall', `app${suffix}`, '--no-hooks'], namespace)).failure;
+  }
+
+  get #name(): string {
+    return `app${this.#place.target.suffix}`;
   }
 
   /** Leaves the failed record as a helm does that is killed. */
   async interrupt(): Promise<void> {
-    const { cluster, namespace, sequence } = this.#place;
-    const records = [`${sequence.helm.driver}s`, '-n', namespace, '-l', 'owner=helm,status=failed'];
+    const { cluster, target, sequence } = this.#place;
+    const records = [`${sequence.helm.driver}s`, '-n', target.namespace, '-l', 'owner=helm,status=failed'];
     await cluster.kubectl('label', '--overwrite', ...records, 'status=pending-upgrade');
   }
 
-  #run(words: string[]): Promise<{ said: string; failure: string }> {
-    const { cluster, namespace, folder, sequence } = this.#place;
+  #run(
+    words: string[],
+    namespace = this.#place.target.namespace,
+  ): Promise<{ said: string; failure: string }> {
+    const { cluster, folder, sequence } = this.#place;
     const env = { ...process.env, HOME: folder, HELM_DRIVER: sequence.helm.driver };
     const flags = ['-n', namespace, '--kubeconfig', cluster.kubeconfigPath, '--wait'];
     return new Promise((resolve) => {
@@ -129,7 +148,7 @@ export class Convoy implements Tool {
   }
 
   async apply(input: Input, _: Outcome, step: number): Promise<string> {
-    const { sequence, folder } = this.#place;
+    const { sequence, folder, target } = this.#place;
     await writeChart(this.#place, input);
     const file = join(folder, 'chart.tgz');
     await create({ file, gzip: true, cwd: folder }, ['shop']);
@@ -139,7 +158,11 @@ export class Convoy implements Tool {
     const given = sequence.hasValuesFrom ? await this.#inConfigMap(values, step) : { values };
     const spec = {
       source: { configMap: { name: `source-${step}` } },
-      content: { type: 'helm', helm: { ...given, set, deleteHooks: true } },
+      targetNamespace: target.namespace,
+      content: {
+        type: 'helm',
+        helm: { ...given, releaseName: `app${target.suffix}`, set, deleteHooks: true },
+      },
       syncPolicy: { prune: { orphaned: true } },
       healthAssessment: { deadline: input.values.failing === 'pods' ? '1s' : '1h' },
       failurePolicy: { rollback: sequence.rollsBack ? 'OnReleaseFailure' : 'Never' },
@@ -160,7 +183,18 @@ export class Convoy implements Tool {
 
   async delete(): Promise<string> {
     await this.#releases.deleteAndWait();
+    this.#renders.clear();
     return '';
+  }
+
+  /** It must neither cause a failure nor hide one. */
+  async lose(loss: Loss, step: number): Promise<string> {
+    const before = failureOf(await this.#releases.get());
+    await lose(this.#releases, loss);
+    const release = await this.#releases.until(isSettled);
+    this.#renders.set(step, release.status?.lastSuccessful?.renderRef);
+    const after = failureOf(release);
+    return (before === '') === (after === '') ? '' : `was ${before || 'ready'}, is ${after || 'ready'}`;
   }
 
   /** Waits until Convoy has reacted, by another render or by a correction. */
@@ -169,7 +203,9 @@ export class Convoy implements Tool {
     const before = await applied();
     await editPassword(this.#place, password);
     const isCorrected = async () =>
-      !JSON.stringify(await this.#releases.find('secrets/db')).includes(btoa(password));
+      !JSON.stringify(await this.#releases.findAt(pathOf(this.#place.target, 'secrets/db'))).includes(
+        btoa(password),
+      );
     await expect.poll(async () => (await applied()) !== before || (await isCorrected())).toBe(true);
     return failureOf(await this.#releases.until(isSettled));
   }

@@ -50,7 +50,8 @@ export function nextStep(material: Material | undefined, at: Circumstances, nowM
 }
 
 function authorityDue({ authority, next }: Material, at: Circumstances, nowMs: number): Due {
-  const { lifetimeMs, isAnnounced } = at;
+  const { isAnnounced } = at;
+  const lifetimeMs = Math.min(at.lifetimeMs, lifetimeOf(authority.cert) / AUTHORITY_LIFETIMES);
   if (next === undefined) return { step: 'announce', atMs: createdAt(authority.cert) + lifetimeMs };
   // There is no need to wait for the overlap if the current authority has expired.
   const dueMs = Math.min(createdAt(next.cert) + lifetimeMs * OVERLAP, validityOf(authority.cert).toMs);
@@ -61,7 +62,14 @@ function authorityDue({ authority, next }: Material, at: Circumstances, nowMs: n
 /** A certificate with missing names or from another authority is renewed immediately, and a missing path created. */
 function renewalOf(material: Material, { names, lifetimeMs }: Circumstances): number {
   if (material.secretPath === '' || !servesFor(material, names)) return 0;
-  return createdAt(material.serving.cert) + lifetimeMs * RENEWED_AFTER;
+  return (
+    createdAt(material.serving.cert) + Math.min(lifetimeMs, lifetimeOf(material.serving.cert)) * RENEWED_AFTER
+  );
+}
+
+/** It is shorter than the configured one if that was raised since. */
+function lifetimeOf(pem: string): number {
+  return validityOf(pem).toMs - createdAt(pem);
 }
 
 function createdAt(pem: string): number {

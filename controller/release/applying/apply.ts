@@ -27,7 +27,7 @@ export interface ApplyInput extends Omit<ApplyOptions, 'healthOf'> {
 
 type Waves = Findings<'waves' | 'notRestored' | 'stoppedAt' | 'applied'>;
 /** The state of the objects of a render, whether or not they were applied now. */
-export type Observed = Findings<'health' | 'healthy' | 'jobs' | 'inventory' | 'waiting' | 'writeAt'>;
+export type Observed = Findings<'health' | 'healthy' | 'jobs' | 'inventory' | 'waiting' | 'records'>;
 export type Applied = Waves & Observed;
 
 /**
@@ -153,10 +153,10 @@ export function assess(
 export async function writeInventory(
   { services }: ReleaseRun,
   { store, inventory }: Pick<CurrentRender, 'store' | 'inventory'>,
-): Promise<Pick<Found, 'inventory' | 'waiting' | 'writeAt'>> {
-  const writeAt = await store.writeInTime(inventory, services.now().getTime());
+): Promise<Pick<Found, 'inventory' | 'waiting' | 'records'>> {
+  if (!inventory.isChangedInHealthAlone) await store.write(inventory, services.now().getTime());
   return {
-    writeAt,
+    records: { store, inventory },
     waiting: inventory.waiting(),
     inventory: { entries: inventory.size, shards: store.shards },
   };

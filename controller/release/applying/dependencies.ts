@@ -14,11 +14,11 @@ import { waveProgress } from '../../../engine/waves/health.ts';
 import { findLive } from '../../../kube/find.ts';
 import { isForbidden } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
-import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import type { ReleaseRun } from '../../run/run.ts';
 import { applyRender, type Observed } from './apply.ts';
 import { withoutForeign } from './handOver.ts';
 import type { Findings } from '../outcome/found.ts';
-import { lastApplied } from '../rendering/render.ts';
+import { lastApplied, type Records } from '../rendering/render.ts';
 
 /** Releases that are read to explain a wait, besides the own dependencies. */
 const MAX_FURTHER = 32;
@@ -80,10 +80,10 @@ async function readChains(
   return known;
 }
 
-/** While a new render waits for another team, the drift of the one before it is corrected. */
+/** While a new render waits for another team, or the source cannot be read, the drift of the last applied render is corrected. */
 export async function keepLastApplied(
   run: ReleaseRun,
-  current: CurrentRender,
+  current: Records,
   jobs: readonly JobRecord[],
 ): Promise<Observed & Findings<'notRestored' | 'isOfEarlier'>> {
   const { spec, status = {} } = run.release;

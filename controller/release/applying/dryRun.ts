@@ -10,7 +10,7 @@ import { refuseOwned } from '../../../apply/ownership.ts';
 import { objectsOfPlan, type PlannedObject, sparedIn } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { followingOf } from '../../run/following.ts';
-import { isNamespace, keyString, storeKey } from '../../../api/object.ts';
+import { isNamespace, keyString, type KubeObject, storeKey } from '../../../api/object.ts';
 import { blockers } from '../../../apply/gone.ts';
 import { Halt } from '../../base/halt.ts';
 import { holderFinder } from '../../../apply/holders.ts';
@@ -22,6 +22,8 @@ export interface DryRunOptions {
   isSkipped: boolean;
   /** Objects may exist that the inventory does not know, although the dry run is skipped. */
   isForced: boolean;
+  /** Gets the objects of others that the render would take over, as it would leave them. */
+  onForeign?: (tested: KubeObject[]) => void;
 }
 
 /**
@@ -96,7 +98,7 @@ async function foreignObjects(
   run: ReleaseRun,
   current: CurrentRender,
   known: ReadonlySet<string>,
-  { isForced }: DryRunOptions,
+  { isForced, onForeign }: DryRunOptions,
 ): Promise<PlannedObject[]> {
   const { services, release, signal } = run;
   const { plan, rendered, inventory } = current;
@@ -133,6 +135,7 @@ async function foreignObjects(
       stage: 'DryRun',
       resume: 'retry',
     });
+  onForeign?.(foreign.map(({ live }) => live));
   return [
     ...foreign.map(({ planned }) => planned),
     ...found.untested.filter((planned) => !isApplied(planned)),

@@ -121,7 +121,7 @@ export async function decideAgain(
     before: before.rollout,
     isAuthorised,
     health: rolloutHealth(current.rendered.renderRef, isAssessed(run.release) ? health : 'NotAssessed'),
-    lastHealthy: healthy?.renderRef ?? run.release.status?.lastHealthy?.renderRef,
+    lastHealthy: healthy?.renderRef ?? run.stored.release.status?.lastHealthy?.renderRef,
     waveFailure: stop?.reason === 'WaveFailed' ? stop.failure : undefined,
     applyFailure:
       stop?.reason === 'ApplyFailed' || stop?.reason === 'AccessDenied' ? stop.failure : undefined,
@@ -153,7 +153,7 @@ function situationOf(
 
 /** The last healthy render, if the store has it. */
 async function storedTarget(
-  { services, release }: ReleaseRun,
+  { services, stored: { release } }: ReleaseRun,
   { lastHealthy, renderRef }: Situation,
 ): Promise<RollbackTarget> {
   const found = rollbackTarget(lastHealthy, renderRef);

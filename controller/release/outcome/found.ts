@@ -1,6 +1,7 @@
 import type { Progress } from '../../../engine/status/progress.ts';
 import type { Halt } from '../../base/halt.ts';
 import { haltOf } from '../../base/haltOf.ts';
+import type { CurrentRender } from '../../run/run.ts';
 import type { StoppedAt } from '../../waves/applyWaves.ts';
 
 /** What any step can return besides its own findings. Times are in milliseconds since the epoch. */
@@ -17,6 +18,8 @@ export interface Found extends Omit<Progress, 'stop'>, Ending {
   stoppedAt?: StoppedAt;
   /** When to write the part of the inventory that is not written yet. */
   writeAt?: number | undefined;
+  /** The inventory, whose changes of health are written with the checkpoint at the end of the reconcile. */
+  records?: Pick<CurrentRender, 'store' | 'inventory'>;
   /** Objects that differ from the applied render and stay so until a sync request (manual mode). */
   drifted?: number;
   /** The render is small, so that many such Releases can be reconciled at once. */

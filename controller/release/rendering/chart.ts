@@ -7,6 +7,8 @@ import type { ChartCluster } from '../../../source/chart/cluster.ts';
 import { renderFailed } from '../../base/halt.ts';
 import type { RendererInput } from '../../render/renderer.ts';
 import type { ReleaseRun } from '../../run/run.ts';
+import { withinQuota } from '../../store/quota.ts';
+import { dropOldestRender } from './room.ts';
 import { RenderTooLarge } from '../../store/renderStore.ts';
 import { intervalMs } from '../outcome/result.ts';
 import { contentTypeOf } from '../../../engine/source/contentType.ts';
@@ -76,9 +78,13 @@ async function clusterOf({ services }: ReleaseRun, maxAgeMs: number): Promise<Ch
 }
 
 /** Stores an output of helm that cannot be made again. @throws Halt `RenderFailed`: without it, a restart would replace passwords */
-export async function keepOutput({ services, release }: ReleaseRun, output: PackedRender): Promise<void> {
+export async function keepOutput(run: ReleaseRun, output: PackedRender): Promise<void> {
+  const { services, release } = run;
   try {
-    await services.outputs.put(release, output);
+    await withinQuota(
+      () => services.outputs.put(release, output),
+      () => dropOldestRender(run, { isForced: true }),
+    );
   } catch (error) {
     if (!(error instanceof KubeError || error instanceof RenderTooLarge)) throw error;
     const where = `a Secret in ${release.metadata.namespace ?? ''}`;

@@ -12,7 +12,13 @@ import { isRelease } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan, type Plan, planOf } from '../../../engine/plan/plan.ts';
 import { planFor, withEditedSecrets } from '../../../engine/plan/chartPlan.ts';
 import type { ReleaseRender } from '../../../engine/render/releaseRender.ts';
-import { notHeld, rendersToKeep, resolvePin, withoutObjects } from '../../../engine/rollout/renders.ts';
+import {
+  notHeld,
+  pinnedNumber,
+  rendersToKeep,
+  resolvePin,
+  withoutObjects,
+} from '../../../engine/rollout/renders.ts';
 import type { WholeSource } from '../../../source/pipeline/fetch.ts';
 import { secretValues } from '../../../engine/source/variables.ts';
 import type { CurrentChart } from '../../../engine/status/chartStatus.ts';
@@ -22,6 +28,8 @@ import { report } from '../../run/report.ts';
 import type { ReleaseRun, CurrentRender } from '../../run/run.ts';
 import { InventoryStore } from '../../store/inventory.ts';
 import { chartContextOf, currentChart, keepOutput } from './chart.ts';
+import { withinQuota } from '../../store/quota.ts';
+import { dropOldestRender } from './room.ts';
 import { editsOf } from './edits.ts';
 import { sourceInputs } from '../../../engine/waves/inputs.ts';
 import { isWhollyApplied } from './listing.ts';
@@ -86,7 +94,8 @@ export async function loadPinned(
   try {
     const rendered = await services.renders.load(services.target, release, renderRef);
     redaction.hide(rendered.secrets);
-    const taken = { renderRef, ...(pin.history === undefined ? {} : { history: pin.history }) };
+    const history = pinnedNumber(release);
+    const taken = { renderRef, ...(history !== undefined && { history }) };
     return { rendered, revision: revisionOf(status, renderRef), pin: taken };
   } catch (error) {
     if (!(error instanceof RenderUnreadable)) throw error;
@@ -188,10 +197,16 @@ function planObjects(objects: readonly KubeObject[], defaultStrategy: SyncStrate
  * the store must not block changes.
  * @returns when to try again, in milliseconds since the epoch; undefined if the render is stored
  */
-export async function keepRender(run: ReleaseRun, rendered: PreparedRender): Promise<number | undefined> {
+export async function keepRender(
+  run: ReleaseRun,
+  rendered: Pick<PreparedRender, 'renderRef' | 'packed'>,
+): Promise<number | undefined> {
   const { services, release, signal } = run;
   try {
-    await services.renders.keep(release, rendered);
+    await withinQuota(
+      () => services.renders.keep(release, rendered),
+      () => dropOldestRender(run),
+    );
     return undefined;
   } catch (error) {
     signal.throwIfAborted();

@@ -11,6 +11,7 @@ import { takeAllowances } from './allowedDrift.ts';
 import { warnOfRequest } from '../outcome/events.ts';
 import { stopped } from '../outcome/found.ts';
 import { adoptRestored, isRestored } from './restored.ts';
+import { checkTarget } from './target.ts';
 import { intervalMs } from '../outcome/result.ts';
 
 export interface Begun {
@@ -27,14 +28,16 @@ export async function begin(
   read: Release,
   turn: Pick<ReleaseRun, 'signal' | 'redaction' | 'changedMs'>,
 ): Promise<Begun> {
-  const stored = new StoredRelease(home, read);
-  await skipRestoredRequest(home, stored);
-  await adoptRestored(home, read);
+  const wasRestored = read.status === undefined && isRestored(home, read);
+  const stored = new StoredRelease(home, await adoptRestored(home, read));
+  if (read.status === undefined) await skipRestoredRequest(home, stored, wasRestored);
   await takeAllowances(home, stored);
   const request = await takeRequest(home, stored);
   let run: ReleaseRun = { ...turn, services: home, release: stored.release, stored };
   try {
     run = await connect(run, clusters);
+    await checkTarget(run);
+    run = { ...run, release: stored.release };
     await run.services.reports.follow(storeKey(run.release), run.release, run.services);
     return { run, request };
   } catch (error) {
@@ -42,15 +45,18 @@ export async function begin(
   }
 }
 
-/** Only the status says that a request was handled. In manual mode, a request from a backup must not approve a later version. */
-async function skipRestoredRequest(services: Services, stored: StoredRelease): Promise<void> {
+/** Only the status says that a request was handled. One from a backup must not approve a later version, or make new passwords. */
+async function skipRestoredRequest(
+  services: Services,
+  stored: StoredRelease,
+  wasRestored: boolean,
+): Promise<void> {
   const { release } = stored;
-  if (release.status !== undefined || release.spec.syncPolicy?.mode !== 'Manual') return;
-  const request = isRestored(services, release) ? waitingRequest(release) : undefined;
-  if (request === undefined || 'invalid' in request) return;
+  const request = waitingRequest(release);
+  if (request === undefined || 'invalid' in request || (!wasRestored && request.rerender !== true)) return;
   const { sync } = withRequestTaken(release, request, timestamp(services.now()));
   const ended = endRequests(sync, 'Skipped: the Release was restored from a backup; request the sync again');
-  await stored.write({ ...(ended && { sync: ended }) });
+  await stored.write({ ...release.status, ...(ended && { sync: ended }) });
 }
 
 /** Accepts a pending sync request, and first stores that, so that no request is handled twice. */

@@ -1,83 +1,130 @@
+import { FINALIZER, RELEASE_LABEL, ROLLBACK_PIN, SET_LABEL } from '../../../api/annotations.ts';
 import { RESOURCES } from '../../../api/group.ts';
 import type { ReleaseInventory } from '../../../api/inventory.ts';
 import { storeKey } from '../../../api/object.ts';
-import { labelsOf } from '../../../api/ownership.ts';
-import type { Release } from '../../../api/release.ts';
-import {
-  OUTPUT_SECRET_TYPE,
-  type PackedRender,
-  RENDER_SECRET_TYPE,
-  RenderUnreadable,
-} from '../../../api/storedRender.ts';
-import { entryKey } from '../../../apply/inventory.ts';
+import { labelledOwner, labelsOf, labelValue } from '../../../api/ownership.ts';
+import type { Release, ReleaseStatus } from '../../../api/release.ts';
+import { entryKey, uidOfShard } from '../../../apply/inventory.ts';
 import { entriesOf } from '../../../apply/inventoryShards.ts';
-import type { RenderOwner } from '../../../apply/renderSecrets.ts';
-import { findLive } from '../../../kube/find.ts';
+import { defined } from '../../../engine/objects/value.ts';
+import {
+  type Checkpoint,
+  knowsNoVersion,
+  readCheckpoint,
+  withOutputs,
+} from '../../../engine/status/checkpoint.ts';
+import { outputsToKeep } from '../../../engine/status/chartStatus.ts';
 import { removeOwn } from '../../base/own.ts';
 import { isRestoredByVelero } from '../../base/restore.ts';
+import { report } from '../../run/report.ts';
+import { StoredRelease } from '../../run/run.ts';
 import type { Services } from '../../run/services.ts';
 import { InventoryStore } from '../../store/inventory.ts';
-import { clearRenders, SecretStore } from '../../store/secrets.ts';
+import { moveRenders } from './restoredRenders.ts';
 
-type RestoreServices = Pick<
-  Services,
-  'home' | 'inventories' | 'renderer' | 'renders' | 'outputs' | 'log' | 'now'
->;
+// A Release continues from the records of its name, although its UID is new or its status is gone (docs/operation/backup.md, "What
+// Convoy remembers").
 
-export function isRestored(services: RestoreServices, release: Release): boolean {
-  return isRestoredByVelero(release) || restoredShards(services, release).length > 0;
+export function isRestored({ inventories }: Pick<Services, 'inventories'>, release: Release): boolean {
+  const shards = inventories.labelled(labelsOf(storeKey(release)));
+  return (
+    isRestoredByVelero(release) ||
+    shards.some(({ uid, isRestored: is }) => is && uid !== release.metadata.uid)
+  );
 }
 
-function restoredShards({ inventories }: RestoreServices, release: Release): { name: string; uid: string }[] {
-  return inventories.ownerless(labelsOf(storeKey(release))).filter(({ uid }) => uid !== release.metadata.uid);
+/** Whether a parent or a set creates the Release again if it is deleted. */
+export function isGenerated(release: Release): boolean {
+  return labelledOwner(release) !== '' || release.metadata.labels?.[SET_LABEL] !== undefined;
+}
+
+/** Whether the Release also takes records that still name a deleted owner. One that a user has written anew must not prune by them. */
+export function mayInherit(release: Release): boolean {
+  return release.status === undefined && (isCopy(release) || isGenerated(release));
+}
+
+/** An export has the finalizer, and a manifest does not. */
+function isCopy({ metadata }: Release): boolean {
+  return metadata.finalizers?.includes(FINALIZER) === true;
 }
 
 /**
- * Gives a Release the inventory and the renders that were restored from a backup under its earlier UID (docs/operation/backup.md, "Backup and
- * restore"). The old inventory is removed last, so that an interruption loses nothing.
+ * Gives a Release the renders, the inventory, the pin and the status that were stored for its name. The old inventory is removed last, so
+ * that an interruption loses nothing.
+ * @returns the Release as it is now
  */
-export async function adoptRestored(services: RestoreServices, release: Release): Promise<void> {
-  const { home, inventories, log } = services;
-  const { namespace = '', name } = release.metadata;
-  for (const [uid, shards] of Map.groupBy(restoredShards(services, release), (shard) => shard.uid)) {
-    const old: RenderOwner = { metadata: { namespace, name, uid } };
-    await copy(services, old, RENDER_SECRET_TYPE, (packed) => services.renders.keep(release, packed));
-    await copy(services, old, OUTPUT_SECRET_TYPE, (packed) => services.outputs.put(release, packed));
-    const store = new InventoryStore(home.client, release, inventories);
+export async function adoptRestored(services: Services, given: Release): Promise<Release> {
+  const shards = await shardsFor(services, given);
+  const earlier = shards.filter(({ metadata }) => uidOfShard(metadata.name) !== given.metadata.uid);
+  const checkpoint = knowsNoVersion(given.status) ? latestCheckpoint(shards) : undefined;
+  for (const [uid = '', own] of Map.groupBy(earlier, ({ metadata }) => uidOfShard(metadata.name))) {
+    await moveRenders(services, { ...given, status: checkpoint?.status ?? given.status ?? {} }, uid);
+    const store = new InventoryStore(services.home.client, given, services.inventories);
     const inventory = await store.read();
-    const read = await Promise.all(
-      shards.map((shard) =>
-        findLive<ReleaseInventory>(home.client, RESOURCES.ReleaseInventory, { namespace, name: shard.name }),
-      ),
-    );
-    for (const entry of entriesOf(read.map((shard) => shard?.spec)))
+    for (const entry of entriesOf(own.map(({ spec }) => spec)))
       if (inventory.get(entryKey(entry)) === undefined) inventory.set(entry);
-    await store.write(inventory, services.now().getTime());
-    await clearRenders(home.client, old);
-    for (const shard of shards)
-      await removeOwn(home.client, RESOURCES.ReleaseInventory, { namespace, name: shard.name });
-    log.info(
-      { release: storeKey({ namespace, name }), uid },
-      'adopted the inventory and the renders of a backup',
-    );
+    await store.write(inventory, services.now().getTime(), checkpoint && JSON.stringify(checkpoint));
   }
+  let release = given;
+  if (checkpoint !== undefined) {
+    if (earlier.length > 0 && !isCopy(given)) release = await withHolds(services, release, checkpoint);
+    release = await withStatus(services, release, checkpoint.status);
+  }
+  for (const { metadata } of earlier)
+    await removeOwn(services.home.client, RESOURCES.ReleaseInventory, metadata);
+  return release;
 }
 
-async function copy(
-  { home, renderer, log }: RestoreServices,
-  old: RenderOwner,
-  type: string,
-  put: (packed: PackedRender) => Promise<void>,
-): Promise<void> {
-  const store = new SecretStore(home.client, type);
-  for (const renderRef of await store.held(old)) {
-    try {
-      await put(
-        await store.get(old, renderRef, (packed) => renderer.hiddenIn(old, packed).then(() => packed)),
-      );
-    } catch (error) {
-      if (!(error instanceof RenderUnreadable)) throw error;
-      log.warn({ release: storeKey(old) }, `a restored render is dropped: ${error.why}`);
-    }
-  }
+/** Its own shards, and those that it takes over. A Release that has lost nothing costs no request. */
+async function shardsFor({ home, inventories }: Services, release: Release): Promise<ReleaseInventory[]> {
+  const { namespace = '', name, uid: own } = release.metadata;
+  await inventories.synced;
+  const isLost = knowsNoVersion(release.status);
+  const isSeen = inventories
+    .labelled(labelsOf(storeKey(release)))
+    .some((shard) => isLost || (shard.isRestored && shard.uid !== own));
+  // The watch may not have seen an inventory that was created a moment before the copy.
+  if (!isSeen && !(mayInherit(release) && isCopy(release))) return [];
+  const scope = { namespace, labelSelector: `${RELEASE_LABEL}=${labelValue(name)}` };
+  const { items } = await home.client.listAll<ReleaseInventory>(RESOURCES.ReleaseInventory, scope);
+  return items.filter(({ metadata: { ownerReferences = [], deletionTimestamp } }) =>
+    ownerReferences.length === 0
+      ? deletionTimestamp === undefined
+      : ownerReferences.some((owner) => owner.uid === own || (owner.name === name && mayInherit(release))),
+  );
+}
+
+function latestCheckpoint(shards: readonly ReleaseInventory[]): Checkpoint | undefined {
+  const timeOf = ({ status }: Checkpoint): number => Date.parse(status.lastSuccessful?.at ?? '') || 0;
+  const all = shards.flatMap(({ spec }) => readCheckpoint(spec.checkpoint ?? '') ?? []);
+  return all.sort((a, b) => timeOf(b) - timeOf(a))[0];
+}
+
+/** Pins or suspends a Release again that was made from its manifest, as the command of the user had. */
+async function withHolds(
+  { home }: Services,
+  release: Release,
+  { spec, pinMark }: Checkpoint,
+): Promise<Release> {
+  const pin = release.spec.pin === undefined ? spec.pin : undefined;
+  const suspends = spec.suspend === true && release.spec.suspend === undefined;
+  if (pin === undefined && !suspends) return release;
+  const { metadata } = release;
+  const annotations = defined({ [ROLLBACK_PIN]: pin && pinMark });
+  const patch = {
+    metadata: { resourceVersion: metadata.resourceVersion, annotations },
+    spec: defined({ pin, ...(suspends && { suspend: true, suspendReason: spec.suspendReason }) }),
+  };
+  const options = { fieldManager: 'kubectl-convoy' };
+  return await home.client.patch<Release>(RESOURCES.Release, metadata, { type: 'merge', patch }, options);
+}
+
+async function withStatus(services: Services, release: Release, status: ReleaseStatus): Promise<Release> {
+  const outputs = outputsToKeep(status).size === 0 ? [] : await services.outputs.held(release);
+  const stored = new StoredRelease(services, release);
+  await stored.write({ ...release.status, ...withOutputs(status, outputs) });
+  const message = 'the status was rebuilt from the inventory';
+  if (stored.release !== release)
+    report(services, release, { type: 'Normal', reason: 'StatusRestored', action: 'Reconcile', message });
+  return stored.release;
 }

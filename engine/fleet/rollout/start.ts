@@ -7,6 +7,7 @@ import { timestamp, conditionOf } from '../../status/conditions.ts';
 import { isWell, type Member, runs } from '../members/member.ts';
 import { nextName, numberOf } from './names.ts';
 import { withReady } from './running.ts';
+import { stoppedBefore } from '../state/checkpoint.ts';
 import { statusWrites } from '../state/news.ts';
 import { isActive, type Situation, type Write } from '../state/situation.ts';
 import { isCarried, partsOf, updatesOf } from '../members/updates.ts';
@@ -167,13 +168,16 @@ function started(
 
 /** The record of a rollout may be lost, as after a restore. What has stopped it still holds: a new rollout would have reset the condition. */
 function asStopped(fleet: Fleet, status: FleetRolloutStatus): FleetRolloutStatus {
-  const { reason, message = '' } = conditionOf(fleet.status?.conditions, 'Converged') ?? {};
+  const before = stoppedBefore(fleet);
+  const { reason, message = '' } = before
+    ? { ...before, reason: before.state }
+    : (conditionOf(fleet.status?.conditions, 'Converged') ?? {});
   const { step: _, ...ended } = status;
   const { startedAt: at = '' } = status;
   if (status.state !== 'Running') return status;
   if (reason === 'Aborted') return { ...ended, state: 'Aborted', endedAt: at };
   if (reason !== 'Paused') return status;
-  const by = message.startsWith('Paused by') ? 'Operator' : 'Gate';
+  const by = before?.by ?? (message.startsWith('Paused by') ? 'Operator' : 'Gate');
   return {
     ...status,
     state: 'Paused',

@@ -1,6 +1,7 @@
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { Member } from '../members/member.ts';
 import { currentRollout, type Situation } from './situation.ts';
+import { isBeingRestored } from './checkpoint.ts';
 import { isProven } from '../evidence/canary.ts';
 
 /**
@@ -14,7 +15,7 @@ export function versionFor(
   const rollout = currentRollout(situation);
   if (rollout === undefined) {
     const { version, members } = situation.fleet.status ?? {};
-    return members?.total === 0 ? version : undefined;
+    return members?.total === 0 && !isBeingRestored(situation.fleet) ? version : undefined;
   }
   const update = situation.updateOf.get(uid);
   if (update === undefined) return ofNewMember(situation, rollout, account);

@@ -44,6 +44,8 @@ webhooks:
         expression: object == null || !has(object.metadata.deletionTimestamp)
       - name: not-by-the-controller
         expression: request.userInfo.username != "system:serviceaccount:convoy-system:convoy-controller"
+      - name: not-restored-by-velero
+        expression: "!(object != null && has(object.metadata.labels) && 'velero.io/restore-name' in object.metadata.labels && (oldObject == null || (has(object.spec) && has(oldObject.spec) && object.spec == oldObject.spec && (has(object.metadata.labels) ? object.metadata.labels : {}) == (has(oldObject.metadata.labels) ? oldObject.metadata.labels : {}) && (has(object.metadata.annotations) ? object.metadata.annotations : {}) == (has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}))) && authorizer.group('admissionregistration.k8s.io').resource('validatingwebhookconfigurations').check('delete').allowed())"
       - name: not-a-rule-set-of-the-chart
         expression: request.kind.kind != 'GlobalHealthRuleSet' || !has(object.metadata.annotations) || !('meta.helm.sh/release-namespace' in object.metadata.annotations) || object.metadata.annotations['meta.helm.sh/release-namespace'] != "convoy-system"
 ---
@@ -83,6 +85,8 @@ webhooks:
         expression: object == null || !has(object.metadata.deletionTimestamp)
       - name: not-by-the-controller
         expression: request.userInfo.username != "system:serviceaccount:convoy-system:convoy-controller"
+      - name: not-restored-by-velero
+        expression: "!(object != null && has(object.metadata.labels) && 'velero.io/restore-name' in object.metadata.labels && (oldObject == null || (has(object.spec) && has(oldObject.spec) && object.spec == oldObject.spec && (has(object.metadata.labels) ? object.metadata.labels : {}) == (has(oldObject.metadata.labels) ? oldObject.metadata.labels : {}) && (has(object.metadata.annotations) ? object.metadata.annotations : {}) == (has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}))) && authorizer.group('admissionregistration.k8s.io').resource('validatingwebhookconfigurations').check('delete').allowed())"
   - name: sync-wave.convoy.kumodo.io
     clientConfig:
       service:

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../../api/object.ts';
 import { withAssignments } from '../../../../engine/chart/assignments.ts';
-import type { Recorded } from '../../../../engine/chart/helmRecord.ts';
+import { isRecorded, type Recorded } from '../../../../engine/chart/helmRecord.ts';
 import { RandomValues } from '../../../../engine/chart/randomValues.ts';
 import { takenOver } from '../../../../engine/chart/takeover.ts';
 import { SEED } from '../../../support/size.ts';
@@ -138,4 +138,27 @@ test.each([
   [['--set=a={1'], undefined],
 ])('After %j, helm records %j', (flags, expected) => {
   expect(withAssignments({ a: { x: 1 } }, flags)).toEqual(expected);
+});
+
+test.each([
+  ['stays if the Secret does', 'old', 'a'],
+  ['changes with the Secret', 'new', 'b'],
+])('The checksum of a looked-up Secret %s', (_, password, expected) => {
+  const web = (digit: string) => pods({ metadata: { annotations: { 'checksum/secret': digit.repeat(64) } } });
+  const { objects } = takeOver(() => [secret(password), web('b')], [secret('old'), web('a')], {
+    isSame: true,
+  });
+  expect(objects[1]).toEqual(web(expected));
+});
+
+test('A chart with `requirements.yaml` is the same as its record', () => {
+  const dependencies = [{ name: 'db', version: '1.0.0' }];
+  const files = Object.entries({
+    'Chart.yaml': { name: 'shop', version: '1.0.0' },
+    'requirements.yaml': { dependencies },
+    'requirements.lock': { dependencies },
+  }).map(([path, content]) => ({ path, content: JSON.stringify(content) }));
+  const metadata = { name: 'shop', version: '1.0.0', dependencies };
+  const chart = { metadata, lock: { dependencies }, templates: [], files: [], values: {} };
+  expect(isRecorded({ chart }, files, { folder: '.', values: [] })).toBe(true);
 });

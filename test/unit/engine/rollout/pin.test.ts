@@ -30,7 +30,9 @@ describe('A pin', () => {
 
   test('is invalid if the history is empty', () => {
     const { problem } = resolvePin({ history: 1 }, {}) as { problem: string };
-    expect(problem).toContain('it is empty, so remove spec.pin');
+    expect(problem).toContain(
+      'it is empty, so restore the inventory and the renders of the Release, or correct the source first and then remove spec.pin',
+    );
   });
 });
 
@@ -38,7 +40,9 @@ test('If the store does not contain the pinned render, the error lists the avail
   expect(notHeld(V1, [V3, V2], [entry(3, V3)])).toBe(
     `spec.pin: the render store does not contain ${V1}; available are ${V3} (history 3), ${V2}`,
   );
-  expect(notHeld(V1, [])).toContain('it is empty, so remove spec.pin');
+  expect(notHeld(V1, [])).toContain(
+    'it is empty, so restore the inventory and the renders of the Release, or correct the source first and then remove spec.pin',
+  );
 });
 
 describe('The render store keeps', () => {

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
-import { chartStatusOf, nextOccasion } from '../../../../engine/status/chartStatus.ts';
+import { chartStatusOf } from '../../../../engine/status/chartStatus.ts';
+import { occasionOf, withoutInstallation } from '../../../../engine/status/installation.ts';
 
 const render = (revision: number) => ({ input: `in-${revision}`, revision, renderRef: `ref-${revision}` });
 const record = (revision: number) => ({ renderRef: `ref-${revision}`, revision: '', at: '' });
 const chart = { revision: 3, renders: [render(3), render(2), render(1)] };
 const status = { chart, lastSuccessful: record(2), lastHealthy: record(1) };
+const elsewhere = { ...status, chart: { ...chart, renders: [{ ...render(2), installation: 'apps/old' }] } };
 
 test.each([
   ['a new input', render(4), { revision: 4, renders: [4, 2, 1].map(render) }],
@@ -26,6 +28,34 @@ test.each([
   ['such a Release that is being installed', { lastAttempted: record(1) }, undefined, 1, undefined],
   ['a takeover of the same chart', {}, { revision: 5, isSame: true }, 5, 'None'],
   ['a takeover with other values', {}, { revision: 5, isSame: false }, 6, 'Upgrade'],
+  ['a takeover after `helm rollback`', {}, { revision: 2, latest: 5, isSame: true }, 2, 'None'],
+  ['such a takeover with other values', {}, { revision: 2, latest: 5, isSame: false }, 6, 'Upgrade'],
+  ['another name', elsewhere, undefined, 1, 'Install'],
+  ['another name whose objects exist', elsewhere, { revision: 1, isSame: false }, 2, 'Upgrade'],
+  ['a rebuilt target', withoutInstallation(status), undefined, 1, 'Install'],
+  [
+    'a rebuilt target that a restore has filled',
+    withoutInstallation(status),
+    { revision: 1, isSame: true },
+    1,
+    'None',
+  ],
+  [
+    'a rebuilt target that a rollback has filled',
+    { ...withoutInstallation(status), lastSuccessful: record(1) },
+    { revision: 1, isSame: false },
+    1,
+    'Install',
+  ],
+  [
+    'an unfinished install',
+    { chart: { ...chart, installing: 'apps/shop' } },
+    { revision: 1, isSame: false },
+    1,
+    'Install',
+  ],
 ])('The revision and the hooks of %s', (_, given, helm, revision, hooks) => {
-  expect(nextOccasion(given, helm)).toEqual({ revision, hooks, format: hooks && 5 });
+  expect(
+    occasionOf(given, { installation: 'apps/shop', known: undefined, isAbandoned: false }, helm),
+  ).toEqual({ revision, hooks, format: hooks && 5 });
 });

@@ -15,7 +15,7 @@ describe('parseReference', () => {
 
   it.each([
     '',
-    '0',
+    '01',
     '-1',
     '1.5',
     '9f2b5c',
@@ -48,7 +48,7 @@ describe('resolveReference', () => {
       { number: 1 },
       { renderRef: digest('c'), number: 1 },
     ],
-    ['an unknown full digest', { digest: digest('0') }, { renderRef: digest('0'), number: undefined }],
+    ['an unknown full digest', { digest: digest('01') }, { renderRef: digest('0'), number: undefined }],
     [
       'the beginning of a digest in the status',
       { digest: 'sha256:dddddd' },
@@ -66,7 +66,7 @@ describe('resolveReference', () => {
   it('throws if no render matches, or several do', () => {
     expect(() => resolveReference({ number: 2 }, shop)).toThrow('has no number 2');
     expect(() => resolveReference({ digest: 'sha256:eeeeee' }, shop)).toThrow('no render of');
-    const near = [`sha256:123456${'0'.repeat(58)}`, `sha256:123456${'1'.repeat(58)}`];
+    const near = [`sha256:123456${'01'.repeat(58)}`, `sha256:123456${'1'.repeat(58)}`];
     expect(() => resolveReference({ digest: 'sha256:123456' }, shop, near)).toThrow('2 renders of');
   });
 });

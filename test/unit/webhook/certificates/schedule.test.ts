@@ -144,3 +144,12 @@ describe('over the years', () => {
     );
   });
 });
+
+test('If the lifetime is raised, the certificate and its authority are still renewed before their ends', async () => {
+  const longer = { ...AT, lifetimeMs: 10 * LIFETIME };
+  const material = await made();
+  const due = nextStep(material, longer, START);
+  expect(due).toEqual(nextStep(material, AT, START));
+  const renewed = await takeStep(due.step, material, longer, new Date(due.atMs));
+  expect(nextStep(renewed, longer, due.atMs)).toEqual({ step: 'announce', atMs: START + LIFETIME });
+});

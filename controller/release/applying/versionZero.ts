@@ -1,0 +1,135 @@
+import pMap from 'p-map';
+import { digestOf } from '../../../api/digest.ts';
+import { keyOf, keyString, type KubeObject, storeKey } from '../../../api/object.ts';
+import type { JobRecord, ReleaseStatus } from '../../../api/release.ts';
+import { packRender, type PackedRender } from '../../../api/storedRender.ts';
+import { CONCURRENCY } from '../../../apply/cluster.ts';
+import { NotServed } from '../../../apply/errors.ts';
+import { liveOf } from '../../../apply/object.ts';
+import { mapLeaves } from '../../../engine/chart/leaves.ts';
+import { beforeTakeover } from '../../../engine/drift/beforeTakeover.ts';
+import { assess } from '../../../engine/health/assess.ts';
+import { isJob } from '../../../engine/health/workloads.ts';
+import { canonicalJson } from '../../../engine/objects/canonical.ts';
+import { mayShowInstallation, showsInstallation } from '../../../engine/objects/installed.ts';
+import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
+import { BEFORE_TAKEOVER } from '../../../engine/rollout/renders.ts';
+import { valuesIn } from '../../../engine/source/redaction.ts';
+import { timestamp } from '../../../engine/status/conditions.ts';
+import { isForbidden, unless } from '../../../kube/transport/errors.ts';
+import { isRestoredByVelero } from '../../base/restore.ts';
+import { report } from '../../run/report.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { isAssessed } from '../health/health.ts';
+import { keepRender } from '../rendering/render.ts';
+
+interface Running {
+  planned: PlannedObject;
+  live: KubeObject;
+  isHealthy: boolean;
+}
+
+/**
+ * Before the first apply of a Release, records what it takes over: healthy objects as version 0, so that there is a way back
+ * (docs/reference/rollout.md, "The version before a takeover"), and Jobs that have run already.
+ * @param tested the existing objects as the dry run would leave them; undefined if it was skipped
+ * @returns the records of those Jobs
+ */
+export async function recordTakeover(
+  run: ReleaseRun,
+  current: CurrentRender,
+  tested: readonly KubeObject[] | undefined,
+): Promise<JobRecord[]> {
+  const { services, stored } = run;
+  const { status = {} } = stored.release;
+  const isFirst =
+    (status.lastSuccessful ?? status.history) === undefined && current.inventory.uids().size === 0;
+  const isInstall =
+    current.rendered.chart?.hooks === 'Install' &&
+    current.plan.hooks.some(({ phase }) => phase.endsWith('Sync'));
+  if (!isFirst || isInstall || tested?.some((object) => mayShowInstallation(keyOf(object))) === false)
+    return [];
+  const running = await runningOf(run, current);
+  if (!running.some(({ live }) => showsInstallation(live))) return [];
+  const jobs = endedJobs(run, current, running);
+  const version = await storeVersion(run, current, { running, tested: tested ?? [] });
+  await stored.write({ ...status, ...(jobs.length > 0 && { jobs }), ...version });
+  const way =
+    version === undefined
+      ? 'they are not stored as a version, so there is no way back'
+      : 'they are stored as version 0';
+  const message = `${running.length} of its objects exist already, and are taken over; ${way}`;
+  report(services, stored.release, { type: 'Normal', reason: 'TakenOver', action: 'Reconcile', message });
+  return jobs;
+}
+
+async function runningOf(
+  { services, release, signal }: ReleaseRun,
+  { plan }: CurrentRender,
+): Promise<Running[]> {
+  const rules = services.rules.rulesOf(storeKey(release));
+  const read = async (planned: PlannedObject): Promise<Running[]> => {
+    const reading = liveOf(services.target, planned.object, signal);
+    const { live } = (await reading.catch(unless(isForbidden, (error) => error instanceof NotServed))) ?? {};
+    if (live === undefined) return [];
+    // The render may say that its health is ignored.
+    const annotations = { ...live.metadata.annotations, ...planned.object.metadata.annotations };
+    const judged = { ...live, metadata: { ...live.metadata, annotations } };
+    const isHealthy = !isAssessed(release) || assess(judged, services.now(), {}, rules).state === 'Healthy';
+    return [{ planned, live, isHealthy }];
+  };
+  return (await pMap(objectsOfPlan(plan), read, { concurrency: CONCURRENCY })).flat();
+}
+
+/** If the render is what runs already, a missing Job has ended and was cleaned up. */
+function endedJobs(
+  { release }: ReleaseRun,
+  { plan, rendered }: CurrentRender,
+  running: readonly Running[],
+): JobRecord[] {
+  const { chart, bodies, renderRef } = rendered;
+  if (chart === undefined ? !isRestoredByVelero(release) : chart.hooks !== 'None') return [];
+  return objectsOfPlan(plan)
+    .filter((one) => isJob(one.key) && !running.some(({ planned }) => planned === one))
+    .map(({ key }) => {
+      const body = bodies.get(keyString(key))?.digest ?? '';
+      return { namespace: key.namespace, name: key.name, body, renderRef, result: 'Complete' };
+    });
+}
+
+async function storeVersion(
+  run: ReleaseRun,
+  { rendered }: CurrentRender,
+  { running, tested }: { running: readonly Running[]; tested: readonly KubeObject[] },
+): Promise<Pick<ReleaseStatus, 'lastHealthy' | 'history'> | undefined> {
+  // Going back must not run a Job again.
+  const lasting = running.filter(({ planned }) => !isJob(planned.key));
+  if (lasting.length === 0 || !lasting.every(({ isHealthy }) => isHealthy)) return undefined;
+  const packed = renderOf(lasting, tested, rendered.secrets);
+  const [id, at] = [
+    { renderRef: packed.renderRef, revision: BEFORE_TAKEOVER },
+    timestamp(run.services.now()),
+  ];
+  const version = { lastHealthy: { ...id, at }, history: [{ ...id, number: 0, appliedAt: at }] };
+  const release = { ...run.release, status: version };
+  return (await keepRender({ ...run, release }, packed)) === undefined ? version : undefined;
+}
+
+/** If the render has a secret value in a field, the value that runs there is secret too. */
+function renderOf(
+  running: readonly Running[],
+  tested: readonly KubeObject[],
+  secrets: readonly string[],
+): PackedRender {
+  const answers = new Map(tested.map((object) => [keyString(keyOf(object)), object]));
+  const hidden = new Set(secrets);
+  const objects = running.map(({ planned: { key, object }, live }) => {
+    mapLeaves({ path: '', own: object, twin: object, others: [live] }, ({ own, others }) => {
+      if (secrets.length > 0 && valuesIn(JSON.stringify(own), secrets).length > 0)
+        for (const value of others) if (value !== own) hidden.add(String(value));
+    });
+    return beforeTakeover(live, object, answers.get(keyString(key)));
+  });
+  const text = canonicalJson(objects);
+  return packRender(digestOf(text), { text, hidden: valuesIn(text, [...hidden]) });
+}

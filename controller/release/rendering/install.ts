@@ -1,0 +1,57 @@
+import { keyOf } from '../../../api/object.ts';
+import type { SyncRequest } from '../../../api/syncRequest.ts';
+import { showsInstallation, witnessesAmong } from '../../../engine/objects/installed.ts';
+import { isInstallAhead, isTargetEmpty, withLostRenders } from '../../../engine/status/installation.ts';
+import type { WholeSource } from '../../../source/pipeline/fetch.ts';
+import { renderFailed } from '../../base/halt.ts';
+import type { ReleaseRun } from '../../run/run.ts';
+import { isAnyInstalled } from '../start/target.ts';
+import { renderSource, type WantedRender } from './render.ts';
+
+/** Each reconcile of a waiting install reads them. */
+const WITNESSES = 4;
+
+/** Like renderSource. While an install waits, as for a dependency, a restore may bring its objects. Then it is decided again. */
+export async function renderForTarget(
+  run: ReleaseRun,
+  source: WholeSource,
+  request: SyncRequest | undefined,
+): Promise<WantedRender> {
+  const { release } = run;
+  const { status = {} } = release;
+  const wanted = await renderSource(run, source, request);
+  const { chart, objects, renderRef } = wanted.rendered;
+  if (chart === undefined || status.lastAttempted?.renderRef !== renderRef || !isInstallAhead(status, chart))
+    return wanted;
+  const keys = objects.filter((object) => showsInstallation(object)).map(keyOf);
+  if (!(await isAnyInstalled(run, witnessesAmong(keys, WITNESSES)))) return wanted;
+  return await renderSource(
+    { ...run, release: { ...release, status: withLostRenders(status, renderRef) } },
+    source,
+    request,
+  );
+}
+
+/** A stored upgrade lacks the hooks that only an install has. @throws Halt `RenderFailed` if a rebuilt target needs them */
+export function refusePinAsInstall(
+  { release }: ReleaseRun,
+  renderRef: string,
+  request: SyncRequest | undefined,
+): void {
+  const { metadata, status = {} } = release;
+  const { renders = [] } = status.chart ?? {};
+  const isInstall = renders.some((one) => one.renderRef === renderRef && one.hooks === 'Install');
+  const isAccepted = request?.force === true || status.attempt?.renderRef === renderRef;
+  if (
+    !isTargetEmpty(status) ||
+    isInstall ||
+    isAccepted ||
+    !renders.some((one) => one.hasInstallHooks === true)
+  )
+    return;
+  throw renderFailed(
+    'the target was rebuilt, and the pinned version lacks the install hooks of its chart; nothing was applied – put that version into the source and unpin the Release, or ' +
+      `go on without these hooks: kubectl convoy release sync ${metadata.name} -n ${metadata.namespace ?? ''} --force`,
+    { isNotApplied: true },
+  );
+}
