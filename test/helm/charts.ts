@@ -142,9 +142,9 @@ metadata: {name: db${SUFFIX} }
 data: {random: {{ .Values.password | b64enc | default (dig "data" "random" (randAlphaNum 20 | b64enc) $old) }}}
 `;
 
-/** Other sequences add and remove types of example.com at the same time. */
+/** Only the types of Kubernetes and Convoy count. Other sequences and earlier tests add and remove theirs at the same time. */
 const SITUATION = `{{ $types := list }}
-{{ range .Capabilities.APIVersions }}{{ if not (contains "example" .) }}{{ $types = append $types . }}{{ end }}{{ end }}
+{{ range .Capabilities.APIVersions }}{{ if and (regexMatch "^([a-z0-9]+|[a-z]+(.authorization|.apiserver)?[.]k8s.io|core.convoy.kumodo.io)(/|$)" .) (not (contains "metrics" .)) }}{{ $types = append $types . }}{{ end }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: situation${SUFFIX} }

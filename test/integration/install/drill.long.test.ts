@@ -203,16 +203,16 @@ describe("A restore in Velero's order, without statuses", () => {
 
   test('While the webhook is down, commands say how to get through, and the label of Velero is no way', async () => {
     const { plane, convoy } = cluster;
-    await plane.kubectl('-n', 'convoy-system', 'delete', 'service', 'convoy-webhook');
+    await plane.kubectl('-n', 'convoy-system', 'delete', 'deployment', 'convoy-webhook');
+    const touch = (...as: string[]) =>
+      plane.kubectl('-n', 'apps', ...as, 'patch', 'release', 'db', '--type=merge', '-p', '{}').catch(String);
+    await expect.poll(() => touch()).toContain('failed calling webhook');
     const lines = ['rollback pinned --to 2', 'release suspend pinned', 'fleet abort shop --reason incident'];
     for (const line of lines) {
       expect((await convoy(`${line} -n apps`.split(' '))).stderr).toContain(CONTROLLER_USER);
       await succeed(cluster, `${line} -n apps --as ${CONTROLLER_USER}`);
     }
-    const asTeam = ['-n', 'apps', '--as', 'system:serviceaccount:apps:deployer'];
-    await expect(
-      plane.kubectl(...asTeam, 'patch', 'release', 'db', '--type=merge', '-p', '{}'),
-    ).rejects.toThrow('failed calling webhook');
+    expect(await touch('--as', 'system:serviceaccount:apps:deployer')).toContain('failed calling webhook');
   });
 });
 

@@ -5,7 +5,6 @@ import { useReleases } from '../fixture.ts';
 
 const releases = useReleases();
 
-/** There is no healthy render to roll back to, and existing objects are not deleted. */
 test.each<NonNullable<FailurePolicy['rollback']>>(['Never', 'OnReleaseFailure', 'OnWaveFailure'])(
   'A first apply that fails with rollback policy %s does not delete an object that existed before',
   async (rollback) => {
@@ -23,9 +22,8 @@ test.each<NonNullable<FailurePolicy['rollback']>>(['Never', 'OnReleaseFailure', 
       failurePolicy: { rollback },
       syncPolicy: { prune: { orphaned: true } },
     });
-    const failed = await releases.until(({ status }) => status?.rollout?.state === 'Failed');
-    expect(failed.status?.lastHealthy).toBeUndefined();
-    await releases.ready('RolloutFailed');
+    const failed = await releases.ready(rollback === 'Never' ? 'RolloutFailed' : 'RolledBack');
+    expect(failed.status?.lastHealthy?.revision).toBe('takeover');
     const after = await releases.find('configmaps/front');
     expect(after?.metadata.uid).toBe(before?.metadata.uid);
     expect(after).toMatchObject({ data: { by: 'somebody' } });

@@ -63,7 +63,7 @@ test('A first rollout that fails returns to what it has taken over, whose old pa
   await releases.ready('RolledBack');
   expect((await releases.findAt(`${path}/web`))?.['spec']).toEqual(spec);
   const { stdout } = await convoy(['release', 'history', 'app', '-n', releases.namespace, 'show', '0']);
-  expect(stdout).toContain('DROPPED');
+  expect(stdout).toContain('image: a:1');
   expect(stdout).not.toContain('old-Password');
 });
 

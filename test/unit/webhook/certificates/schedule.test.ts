@@ -145,7 +145,7 @@ describe('over the years', () => {
   });
 });
 
-test('If the lifetime is raised, the certificate and its authority are still renewed before their ends', async () => {
+it('If the lifetime is raised, the certificate and its authority are still renewed before their ends', async () => {
   const longer = { ...AT, lifetimeMs: 10 * LIFETIME };
   const material = await made();
   const due = nextStep(material, longer, START);
