@@ -15,6 +15,7 @@ import {
   list,
   object,
   objectName,
+  oneOf,
   optional,
   string,
   time,
@@ -91,6 +92,9 @@ const spec = object('Which Releases there are, and how they change. Texts may co
     metadata: freeForm('Its name, labels and annotations.'),
     spec: freeForm('Its spec, without pin and suspend.'),
   }),
+  application: optional(
+    expression('The name of the application of a Release. Default: its folder or chart.'),
+  ),
   fleet: optional(rolloutSettings),
   prune: optional(
     object('What happens to Releases that are no longer generated.', {
@@ -114,9 +118,12 @@ const spec = object('Which Releases there are, and how they change. Texts may co
     }),
   ),
   suspend: optional(
-    boolean('If true, the set writes nothing. A rollout of its Fleet continues.', {
-      documentedDefault: false,
-    }),
+    boolean(
+      'If true, the set follows no change, and the rollout of its Fleet waits. Going back still works.',
+      {
+        documentedDefault: false,
+      },
+    ),
   ),
   notifications: optional(
     list('Who hears that the set has failed or recovered.', receiverOf(['Failed', 'Recovered'], 'both'), {
@@ -131,6 +138,24 @@ const names = (description: string) =>
       maxItems: MAX_NAMED_BY_SET,
     }),
   );
+
+const application = object('An application, or the deletion of some of its Releases.', {
+  name: string('Its name. A deletion is called `deletion of NAME`.', 4096),
+  state: oneOf('The state of its latest content.', [
+    'Proven',
+    'RollingOut',
+    'Waiting',
+    'Failed',
+    'Stopped',
+  ] as const),
+  releases: integer('The number of its Releases.'),
+  updated: integer('How many of them have that content, or are deleted.'),
+  message: optional(string('Why it waits, has failed, or is stopped.', 1024)),
+  release: optional(objectName('The Release in which it has failed.')),
+  isHeld: optional(boolean('If true, it stays as it is until it changes, or until a user decides about it.')),
+  lastGood: optional(fleetVersion('The revision to which it can go back.')),
+});
+export type ApplicationRow = Static<typeof application>;
 
 const status = object('Observed state of the set; written only by the controller.', {
   ...commonStatus,
@@ -148,6 +173,11 @@ const status = object('Observed state of the set; written only by the controller
       orphaned: integer('Besides the total: no longer generated.'),
     }),
   ),
+  applications: optional(
+    list(`Only with a Fleet. At most ${MAX_NAMED_BY_SET}, first those that need attention.`, application, {
+      maxItems: MAX_NAMED_BY_SET,
+    }),
+  ),
   notReady: names('Those that are not ready.'),
   orphaned: names('Those that are no longer generated.'),
   pruneApproval: optional(
@@ -158,6 +188,7 @@ const status = object('Observed state of the set; written only by the controller
       'The deletions of the last hour. They are recorded before they are made.',
       object('Deletions at one time.', {
         at: time('When.'),
+        isPending: optional(boolean('Some of them are not made yet.')),
         uids: list('The Releases.', string('The start of a UID.', 13), { maxItems: MAX_ELEMENTS }),
       }),
       { maxItems: MAX_ELEMENTS },

@@ -300,7 +300,13 @@ export class Controller {
       clusters,
       networks: sourceNetworks,
     };
-    const sets = new Sets(this.#services, { ...given, sender: this.#sender, defaultServiceAccount });
+    const sets: Sets = new Sets(this.#services, {
+      ...given,
+      sender: this.#sender,
+      defaultServiceAccount,
+      courseOf: (fleet) => fleets.courseOf(fleet),
+      wakeFleet: (key) => fleets.setChanged(key),
+    });
     this.#sets = this.#manager.add(sets, running);
     const fleets = new Fleets(this.#services, {
       sets,

@@ -549,7 +549,7 @@ export const VERBS: readonly Verb[] = [
     path: ['fleet', 'resume'],
     positional: '<NAME>',
     summary: 'Continue a paused rollout: members that failed are updated again',
-    flags: [...ACTION_FLAGS, 'accept-levels'],
+    flags: [...ACTION_FLAGS, 'accept-levels', 'application'],
     flagTexts: ACTION_TEXTS,
     examples: [
       ['fleet resume kura --reason INC-1234', 'Try the same version again'],
@@ -585,7 +585,7 @@ export const VERBS: readonly Verb[] = [
     positional: '<NAME>',
     words: 'VERSION',
     summary: 'Roll a version out, or go back to an earlier one',
-    flags: [...ACTION_FLAGS, 'expedite', 'skip-canary'],
+    flags: [...ACTION_FLAGS, 'expedite', 'skip-canary', 'application'],
     flagTexts: ACTION_TEXTS,
     examples: [
       ['fleet set-version kura 1.43.1 --reason hotfix', 'Roll a version out in waves'],

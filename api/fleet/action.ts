@@ -62,6 +62,11 @@ const spec = object(
     version: optional(
       fleetVersion('The version, for SetVersion. Approve is rejected if another one is rolled out.'),
     ),
+    application: optional(
+      string('For Resume and SetVersion in the Fleet of a ReleaseSet: only this application.', 4096, {
+        minLength: 1,
+      }),
+    ),
     wave: optional(integer('The wave, for Approve.')),
     expedite: optional(
       boolean(

@@ -13,9 +13,20 @@ import { type FleetState, type Causes, MAX_NAMED } from './read.ts';
 export async function readCauses(session: Session, state: FleetState, request: WhyRequest): Promise<Causes> {
   const { failing: failed = [], late = [] } = state.rollout?.status ?? {};
   const keys = new Set([...failed.slice(0, MAX_NAMED), ...late].map(({ member }) => member));
+  return await causesIn(session, { keys, members: state.fleet.spec.members }, request);
+}
+
+type Kind = Pick<FleetState['fleet']['spec']['members'], 'apiVersion' | 'kind'>;
+
+/** @param keys `namespace/name` of objects of the kind `members` */
+export async function causesIn(
+  session: Session,
+  { keys, members }: { keys: Iterable<string>; members: Kind },
+  request: WhyRequest,
+): Promise<Causes> {
   const read = async (key: string): Promise<[string, string[]]> => {
     try {
-      return [key, (await objectsOf(session, state, key, request)).flatMap(linesOf).slice(0, 2)];
+      return [key, (await objectsOf(session, members, key, request)).flatMap(linesOf).slice(0, 2)];
     } catch (error) {
       if (!(error instanceof CliProblem || error instanceof KubeError)) throw error;
       return [key, [`its pods cannot be read: ${error.message}`]];
@@ -26,13 +37,13 @@ export async function readCauses(session: Session, state: FleetState, request: W
 
 async function objectsOf(
   session: Session,
-  { fleet: { spec } }: FleetState,
+  members: Kind,
   member: string,
   request: WhyRequest,
 ): Promise<readonly Pick<WhyObject, 'key' | 'pods'>[]> {
   const [namespace = '', name = ''] = member.split('/');
-  if (areReleases(spec.members)) return (await readWhy({ ...session, namespace }, name, request)).objects;
-  const key = { group: groupOf(spec.members.apiVersion), kind: spec.members.kind, namespace, name };
+  if (areReleases(members)) return (await readWhy({ ...session, namespace }, name, request)).objects;
+  const key = { group: groupOf(members.apiVersion), kind: members.kind, namespace, name };
   const pods = await readPods(session, key);
   return pods === undefined ? [] : [{ key, pods }];
 }

@@ -9,7 +9,7 @@ import { reviewSchema } from '../../engine/admission/review.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
-import { ExpansionError } from '../../engine/sets/template.ts';
+import { ExpansionError } from '../../engine/sets/errors.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import type { Side } from './checkout.ts';

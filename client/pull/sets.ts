@@ -2,7 +2,7 @@ import type { Cluster } from '../../api/cluster.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { reviewSchema } from '../../engine/admission/review.ts';
-import { ExpansionError } from '../../engine/sets/template.ts';
+import { ExpansionError } from '../../engine/sets/errors.ts';
 import type { Fetched } from '../../engine/source/fetched.ts';
 import type { SourceTree } from '../../source/read/tree.ts';
 import { withDownloads } from '../render/fetchContent.ts';

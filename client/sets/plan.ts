@@ -5,7 +5,7 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { decideSet } from '../../engine/sets/decide.ts';
 import { isProtected } from '../../engine/sets/prune.ts';
 import { digestOf, written } from '../../engine/revisions/revision.ts';
-import { ExpansionError } from '../../engine/sets/template.ts';
+import { ExpansionError } from '../../engine/sets/errors.ts';
 import { KubeClient } from '../../kube/client.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import { expandSet, generate, type SetReader } from '../../source/sets/expandSet.ts';
@@ -14,6 +14,8 @@ import { CliProblem } from '../base/problem.ts';
 import { withDownloads } from '../render/fetchContent.ts';
 import type { Session } from '../session/session.ts';
 import { wavesOfSet } from './waves.ts';
+import { accountFor } from '../../engine/sets/firstWave.ts';
+import { nameOf } from '../../engine/sets/situation.ts';
 
 /** What a set would do now, with the names of the Releases. */
 export interface SetPlan {
@@ -24,8 +26,8 @@ export interface SetPlan {
   pruned: string[];
   left: string[];
   conflicts: string[];
-  /** The changed ones by wave; empty without a Fleet. */
-  waves: { number: number; name: string; releases: string[] }[];
+  /** By wave: in `releases` the changed ones. Empty without a Fleet. */
+  waves: { number: number; name: string; releases: string[]; created: string[]; pruned: string[] }[];
 }
 
 /** Expands a set with your own rights, and compares it with the cluster. Nothing is changed. @throws CliProblem */
@@ -37,7 +39,7 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
   const latest = await withReader(session, set, clusters, (reader) => expandSet(set, reader));
   const { items } = await client.listAll<Release>(RESOURCES.Release, { namespace });
   const releases = new Map(items.map((release) => [release.metadata.name, release]));
-  const { conflicts, orphans } = decideSet({
+  const { conflicts, scene } = decideSet({
     set,
     latest,
     releases,
@@ -45,28 +47,38 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
     revisions: new Map(),
     now: new Date(),
   });
+  const { orphans } = scene;
+  const accounts = new Set([...scene.live.values()].map((one) => accountFor(scene, one)));
   const names = [...latest.releases.keys()].sort();
   const created = names.filter((name) => !releases.has(name));
   const changed = names
     .flatMap((name) => releases.get(name) ?? [])
     .filter((live) => digestOf(live) !== digestOf(latest.releases.get(live.metadata.name)));
   const isPruned = (orphan: Release): boolean => set.spec.prune?.orphaned === true && !isProtected(orphan);
+  const pruned = orphans.filter(isPruned);
+  const affected = [
+    ...changed.map((live) => written(live, latest.releases.get(nameOf(live)) ?? live, '')),
+    // Neither a new set nor a new account has a rollout.
+    ...created
+      .flatMap((name) => latest.releases.get(name) ?? [])
+      .filter((one) => accounts.has(accountFor(scene, one))),
+    ...pruned,
+  ];
   return {
     created,
     changed: changed.map(nameOf),
     unchanged: names.length - created.length - changed.length,
     conflicts,
-    pruned: orphans.filter(isPruned).map(nameOf),
+    pruned: pruned.map(nameOf),
     left: orphans.filter((one) => !isPruned(one)).map(nameOf),
-    waves: wavesOfSet(
-      set,
-      changed.map((live) => written(live, latest.releases.get(live.metadata.name) ?? live, '')),
-      nameOf,
-    ),
+    waves: wavesOfSet(set, affected, nameOf).map((wave) => ({
+      ...wave,
+      releases: wave.releases.filter((name) => releases.has(name) && latest.releases.has(name)),
+      created: wave.releases.filter((name) => !releases.has(name)),
+      pruned: wave.releases.filter((name) => !latest.releases.has(name)),
+    })),
   };
 }
-
-const nameOf = ({ metadata }: Release): string => metadata.name;
 
 const refuse = (): Promise<never> =>
   Promise.reject(new Error('this command uses no cluster: try kubectl convoy set plan -f FILE'));

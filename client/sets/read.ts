@@ -7,6 +7,8 @@ import { CliProblem, type Warn } from '../base/problem.ts';
 import { asShown } from '../session/controllers.ts';
 import { getNamed } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
+import { originIn } from '../../engine/revisions/revision.ts';
+import { wavesOfSet } from './waves.ts';
 
 export interface SetState {
   set: ReleaseSet;
@@ -22,19 +24,26 @@ export async function readSet(session: Session, name: string, warn: Warn): Promi
   return { set, releases };
 }
 
-/** The Releases of a set by the elements of its first two generators. */
+/** The Releases of a set by the elements of its first two generators. Those of earlier waves come first. */
 export interface Grid {
   rows: { name: string; cells: Release[][] }[];
   columns: string[];
 }
 
-export function gridOf(releases: readonly Release[]): Grid {
+export function gridOf({ set, releases }: SetState): Grid {
+  const waves = new Map(
+    wavesOfSet(set, releases, ({ metadata }) => metadata.name).flatMap((wave) =>
+      wave.releases.map((name) => [name, wave.number] as const),
+    ),
+  );
   const placed = releases.map((release) => {
     const [row = release.metadata.name, column = ''] = elementsOf(release);
-    return { release, row, column };
+    return { release, row, column, wave: waves.get(release.metadata.name) ?? 0 };
   });
-  const columns = [...new Set(placed.map(({ column }) => column))].sort();
-  const rows = [...Map.groupBy(placed, ({ row }) => row)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const orderedBy = (side: 'row' | 'column'): typeof placed =>
+    placed.toSorted((a, b) => a.wave - b.wave || Number(a[side] > b[side]) - Number(a[side] < b[side]));
+  const columns = [...new Set(orderedBy('column').map(({ column }) => column))];
+  const rows = [...Map.groupBy(orderedBy('row'), ({ row }) => row)];
   return {
     columns,
     rows: rows.map(([name, own]) => {
@@ -45,6 +54,15 @@ export function gridOf(releases: readonly Release[]): Grid {
       };
     }),
   };
+}
+
+/** The names of the Releases in which a change has failed. */
+export function culpritsOf({ status }: ReleaseSet): Set<string> {
+  return new Set(
+    status?.applications?.flatMap(({ release, lastGood, state }) =>
+      state === 'Failed' || lastGood !== undefined ? (release ?? []) : [],
+    ),
+  );
 }
 
 /** Anybody who may edit the Release can have changed the annotation. */
@@ -82,5 +100,5 @@ export async function approvePrune(session: Session, name: string, approval?: st
 
 /** What people know the version of a Release by: its revision without the digest. */
 export function originOf({ metadata }: Release): string {
-  return (metadata.annotations?.[SET_REVISION] ?? '').replace(/-[0-9a-f]{12}$/, '');
+  return originIn(metadata.annotations?.[SET_REVISION] ?? '');
 }

@@ -3,7 +3,8 @@ import { RESOURCES } from '../../api/group.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
-import type { Observation, Obstacle } from '../../engine/fleet/state/situation.ts';
+import type { SetSituation } from '../../engine/sets/situation.ts';
+import { currentRollout, type Observation, type Obstacle } from '../../engine/fleet/state/situation.ts';
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
 import { fleetMessage } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -59,7 +60,7 @@ export interface FleetsOptions extends ReleaseMembers {
 /** What a tick knows about the members, and when they were read. */
 type Seen = Pick<
   Observation,
-  'members' | 'obstacle' | 'unanswered' | 'isAsking' | 'memberResource' | 'storedVersions'
+  'members' | 'obstacle' | 'unanswered' | 'isAsking' | 'memberResource' | 'ofSet'
 > & {
   answersAgeMs?: number;
   askedMs?: number;
@@ -121,7 +122,10 @@ export class Fleets {
       wake: (key) => this.#loop.add(key),
       fault: onFault,
     });
-    this.#records = new RecordWatches(services, (key) => this.#wake(key));
+    this.#records = new RecordWatches(services, (key) => {
+      this.#wake(key);
+      options.sets.fleetChanged(key);
+    });
     this.#wakeOnChanges();
   }
 
@@ -141,6 +145,18 @@ export class Fleets {
   /** Call this if a Release, or the report of its pods, has changed. */
   releaseChanged(release: Release): void {
     for (const fleet of this.#catalogue.selecting(release)) this.#wake(storeKey(fleet));
+  }
+
+  /** Call this if the ReleaseSet of a Fleet has changed its plan. */
+  setChanged(key: string): void {
+    this.#loop.add(key);
+  }
+
+  /** The rollout and the actions of a Fleet; undefined while one watch may be ahead of another. */
+  courseOf(fleet: Fleet): Pick<SetSituation, 'rollout' | 'actions'> | undefined {
+    if (!this.#hasLists() || this.#known.get(storeKey(fleet))?.written.areSeen === false) return undefined;
+    const { rollouts, actions } = this.#records.of(fleet);
+    return { rollout: currentRollout({ fleet, rollouts }), actions };
   }
 
   /** Whether the first lists are complete. @throws the error with which one of them fails */
@@ -245,8 +261,9 @@ export class Fleets {
   ): Promise<Seen | undefined> {
     known.source = source;
     const ofSet = await setViewOf(fleet, source, this.#options.sets);
+    if (ofSet === 'not yet') return undefined;
     if (ofSet !== undefined && 'reason' in ofSet) return { members: [], obstacle: ofSet };
-    known.revisions = ofSet?.revisions;
+    known.content = ofSet?.content;
     const byRule = await this.#rules.of(fleet, signal);
     const older = this.#fleets
       .list()
@@ -277,7 +294,7 @@ export class Fleets {
       isAsking: values.isAsking,
       answersAgeMs: this.#queries.ageMs(storeKey(fleet), askedMs),
       memberResource: areReleases(fleet.spec.members) ? undefined : source.resource.plural,
-      storedVersions: ofSet?.stored,
+      ofSet: ofSet?.ofSet,
       askedMs,
     };
   }
@@ -318,7 +335,7 @@ export class Fleets {
       known.summarizedMs = known.lastMs;
     const refusals = await makeWrites(writes, {
       ...{ fleet, events, own: home.client, members: this.#clientOf(fleet), written: known.written },
-      revisions: known.revisions,
+      content: known.content,
       source: known.source ?? { resource: RESOURCES.Release, get: () => undefined },
     });
     learn(known, decision, refusals);

@@ -1,4 +1,4 @@
-import type { Revisions } from '../../engine/sets/members.ts';
+import type { SetView } from '../../engine/sets/members.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import type { Memory } from '../../engine/fleet/evidence/memory.ts';
 import type { Obstacle, Write } from '../../engine/fleet/state/situation.ts';
@@ -14,8 +14,8 @@ const REFUSED_MS = 30_000;
 
 /** What the controller knows about a Fleet between two ticks. */
 export interface Known {
-  /** Those of its ReleaseSet. */
-  revisions?: Revisions | undefined;
+  /** What its ReleaseSet has for the members. */
+  content?: SetView['content'] | undefined;
   /** What the last tick has seen. */
   view: Pick<FleetView, 'members' | 'verdicts' | 'tickedAt'>;
   uid: string;

@@ -6,11 +6,19 @@ import { keyOf, type KubeObject } from '../../api/object.ts';
 import { deleteStuckPods, notReplacedText } from '../../apply/pods.ts';
 import type { Member } from '../../engine/fleet/members/member.ts';
 import type { Write } from '../../engine/fleet/state/situation.ts';
-import type { Revisions } from '../../engine/sets/members.ts';
+import type { SetView } from '../../engine/sets/members.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
-import { ApiError, isConflict, isForbidden, isNotFound, unlessGone } from '../../kube/transport/errors.ts';
+import {
+  ApiError,
+  isAlreadyExists,
+  isConflict,
+  isForbidden,
+  isNotFound,
+  unless,
+  unlessGone,
+} from '../../kube/transport/errors.ts';
 import { writeInOrder } from '../base/writeInOrder.ts';
 import { writeStatus } from '../base/own.ts';
 import type { OwnWrites } from './ownWrites.ts';
@@ -18,6 +26,8 @@ import type { MemberChange } from '../../engine/members/adapter.ts';
 import { adapterOf } from '../../engine/members/adapters.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import type { MemberSource } from './source.ts';
+import { created } from '../../engine/members/set.ts';
+import { isOfSet } from '../../engine/revisions/revision.ts';
 
 /** Members that are written at the same time. */
 const AT_ONCE = 50;
@@ -34,7 +44,7 @@ export interface WriterOptions {
   /** Writes the members, as the ServiceAccount of the Fleet. */
   members: KubeClient;
   source: Pick<MemberSource, 'resource' | 'get'>;
-  revisions?: Revisions | undefined;
+  content?: SetView['content'] | undefined;
   events: EventRecorder;
   written: OwnWrites;
 }
@@ -67,7 +77,7 @@ export async function makeWrites(writes: readonly Write[], options: WriterOption
 type Update = Extract<Write, { do: 'updateMember' }>;
 
 async function updateMembers(updates: readonly Update[], options: WriterOptions): Promise<Refusal[]> {
-  const { revisions, source } = options;
+  const { content, source } = options;
   const refused = new Map<Update, string>();
   const update = async (one: Update): Promise<void> => {
     try {
@@ -80,8 +90,7 @@ async function updateMembers(updates: readonly Update[], options: WriterOptions)
   };
   const held = await writeInOrder(
     updates,
-    ({ member, change }) =>
-      revisions?.get(change.version)?.releases.get(member.name) ?? source.get(member.key),
+    ({ member }) => content?.get(member.name) ?? source.get(member.key),
     async (step) => {
       await pLimit(AT_ONCE).map(step, update);
       return step.filter((one) => refused.has(one));
@@ -140,13 +149,23 @@ async function writeOwn(
 
 /** @returns why the member cannot be changed */
 async function updateMember(
-  { key, name, namespace, uid }: Member,
+  { key, name, namespace, uid, inSet }: Member,
   change: MemberChange,
-  { own, members, source, fleet, written, revisions }: WriterOptions,
+  { own, members, source, fleet, written, content }: WriterOptions,
 ): Promise<string | undefined> {
-  const generated = revisions?.get(change.version)?.releases.get(name);
+  const generated = content?.get(name);
   const at = { name, ...(namespace !== '' && { namespace }) };
   const { resource } = source;
+  if (generated !== undefined && inSet?.standIn !== undefined) {
+    const after = await members
+      .create(resource, created(generated, change), { fieldManager: FLEET_MANAGER })
+      .catch(unless(isAlreadyExists));
+    if (after !== undefined) written.wrote({ ...after, kind: MEMBER });
+    return undefined;
+  }
+  // A Release that the rollout creates or deletes is known to it by a made-up UID.
+  const isMeant = (object: KubeObject): boolean =>
+    inSet === undefined ? object.metadata.uid === uid : isOfSet(object, fleet.spec.members.releaseSet ?? '');
   const adapter = adapterOf(fleet.spec.members);
   // The controller may only read a Release again. After a conflict of another kind, a later tick writes what its watch has by then.
   const maxTries = areReleases(fleet.spec.members) ? MAX_TRIES : 1;
@@ -155,7 +174,7 @@ async function updateMember(
       const object = tries === 1 ? source.get(key) : await own.get(resource, at);
       const isWritten =
         change.attempt !== undefined && object?.metadata.annotations?.[FLEET_ATTEMPT] === change.attempt.id;
-      if (object?.metadata.uid !== uid || isWritten) break;
+      if (object === undefined || !isMeant(object) || isWritten) break;
       const patch = adapter.patch(object, fleet.spec.members, { ...change, generated });
       if ('refused' in patch) return `${resource.kind} ${key}: ${patch.refused}`;
       const after = await members.patch(resource, at, patch, { fieldManager: FLEET_MANAGER });

@@ -3,8 +3,8 @@ import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { storeKey } from '../../api/object.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import type { Latest } from '../../engine/sets/target.ts';
-import { ExpansionError } from '../../engine/sets/template.ts';
+import type { Latest } from '../../engine/sets/situation.ts';
+import { ExpansionError } from '../../engine/sets/errors.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { unreadable } from '../../source/read/unreadable.ts';
 import { expandSet, type SetReader } from '../../source/sets/expandSet.ts';
@@ -12,6 +12,7 @@ import { Halt } from '../base/halt.ts';
 import { intervalMs } from '../release/outcome/result.ts';
 import type { Renderer } from '../render/renderer.ts';
 import type { RemoteSources } from '../source/remoteSources.ts';
+import { BudgetError } from '../../engine/sets/budget.ts';
 
 /** A failed expansion is tried again after this time, or after the interval of its set (ms). */
 const RETRY_MS = 30_000;
@@ -79,7 +80,9 @@ export class Expansions {
     else this.#sources.forget(key, parts);
     const expansion = {
       result,
-      dueMs: performance.now() + Math.min(intervalMs(set), hasFailed ? RETRY_MS : Infinity),
+      dueMs:
+        performance.now() +
+        Math.min(intervalMs(set), hasFailed && !(result instanceof BudgetError) ? RETRY_MS : Infinity),
     };
     if (known.changes === changes) known.expansion = expansion;
     return expansion;

@@ -5,12 +5,14 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { replaced } from '../../engine/notifications/commits.ts';
 import { setMessage, setNews } from '../../engine/notifications/messages.ts';
-import { withCommits } from '../../engine/sets/commits.ts';
-import { decideSet, type SetDecision, type SetSituation } from '../../engine/sets/decide.ts';
-import { type Revisions, versionsInUse } from '../../engine/sets/members.ts';
+import { commitsWhileFrozen, withCommits } from '../../engine/sets/commits.ts';
+import { decideSet, type SetDecision } from '../../engine/sets/decide.ts';
+import { frozen, isOwnFleet, type Latest, type SetSituation } from '../../engine/sets/situation.ts';
+import { Redaction } from '../../engine/source/redaction.ts';
+import { type Stored, versionsInUse } from '../../engine/sets/members.ts';
 import { isOfSet } from '../../engine/revisions/revision.ts';
 import { setStatusOf, type Verdict, withVerdict } from '../../engine/sets/status.ts';
-import { ExpansionError } from '../../engine/sets/template.ts';
+import { ExpansionError } from '../../engine/sets/errors.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
@@ -26,7 +28,9 @@ import type { Services } from '../run/services.ts';
 import { RemoteSources } from '../source/remoteSources.ts';
 import { Expansions } from './expansions.ts';
 import type { SetRevisions } from '../store/revisions.ts';
+import { StoredRecord } from './storedRecord.ts';
 import { Rejected, SetWriter } from './writes.ts';
+import { defined } from '../../engine/objects/value.ts';
 
 const BACKOFF = { baseMs: 200, maxMs: 30_000 };
 /** Changes of Releases that come faster share a reconcile (ms). */
@@ -35,6 +39,9 @@ const APART_MS = 500;
 export interface SetsOptions {
   releases: Reflector<Release>;
   fleets: Reflector<Fleet>;
+  /** Undefined while the watches are behind what the Fleet has written. */
+  courseOf: (fleet: Fleet) => Pick<SetSituation, 'rollout' | 'actions'> | undefined;
+  wakeFleet: (key: string) => void;
   clusters: Pick<Clusters, 'onLabels'>;
   /** Where sources may be. */
   networks: AllowedNetworks;
@@ -47,7 +54,21 @@ interface Known {
   uid: string;
   written: OwnWrites;
   writer: SetWriter;
+  record: StoredRecord;
+  /** Its Releases that have gone since its last decision. */
+  deleted: Map<string, Release>;
 }
+
+/** Why a set does not follow its generators. */
+interface Freeze {
+  verdict: Verdict;
+  next: Requeue;
+  /** The expansion, or else the commit, that is to blame. */
+  latest?: Latest | undefined;
+  commit?: string | undefined;
+}
+
+const LATER: Requeue = { isPostponed: true, requeueAfterMs: APART_MS };
 
 /** Keeps the Releases and the Fleet of each ReleaseSet as engine/sets decides. */
 export class Sets {
@@ -108,7 +129,7 @@ export class Sets {
       reconcile: (set, turn) =>
         releases.hasSynced && fleets.hasSynced && this.#knownOf(set).written.areSeen
           ? this.#reconcile(set, turn)
-          : Promise.resolve({ isPostponed: true, requeueAfterMs: APART_MS }),
+          : Promise.resolve(LATER),
       failed: async (_, __, report) => {
         await report();
       },
@@ -128,15 +149,19 @@ export class Sets {
     this.#sources.refresh(storeKey(set));
   }
 
-  /** The stored revisions that the Fleet of a set uses. */
-  async revisionsFor(fleet: Fleet): Promise<{ revisions: Revisions; stored: readonly string[] } | undefined> {
+  /** Call this if a Fleet, its rollout or one of its actions has changed. */
+  fleetChanged(key: string): void {
+    if (this.#sets.get(key) !== undefined) this.#loop.add(key, APART_MS);
+  }
+
+  /** What the Fleet of a set follows. */
+  async storedFor(fleet: Fleet): Promise<Stored | 'no set' | 'not yet'> {
     const set = this.#sets.get(storeKey({ ...fleet.metadata, name: fleet.spec.members.releaseSet ?? '' }));
-    return (
-      set && {
-        revisions: await this.#revisions.load(set, versionsInUse(fleet, [])),
-        stored: set.status?.revisions ?? [],
-      }
-    );
+    if (set === undefined) return this.#sets.hasSynced ? 'no set' : 'not yet';
+    const record = await this.#knownOf(set).record.get();
+    if (record === undefined) return 'not yet';
+    const versions = [...versionsInUse(fleet, record, []), ...(set.status?.revisions ?? [])];
+    return { set, record, revisions: await this.#revisions.load(set, versions) };
   }
 
   #wakeOnChanges(): void {
@@ -147,11 +172,21 @@ export class Sets {
         .flatMap((set) => (set.metadata.namespace === metadata.namespace ? storeKey(set) : []));
 
     this.#sets.onChange((set) => this.#loop.add(storeKey(set)));
+    releases.addHandler({
+      onDelete: (release) => {
+        for (const set of this.#sets.list())
+          if (set.metadata.namespace === release.metadata.namespace && isOfSet(release, set.metadata.name))
+            this.#knownOf(set).deleted.set(release.metadata.name, release);
+      },
+    });
     this.#sets.addHandler({
+      onUpdate: (set, before) => {
+        if (set.spec.suspend !== before.spec.suspend) this.#options.wakeFleet(storeKey(set));
+      },
       onDelete: (set) =>
         this.#notifier.sendCommits(set, replaced(set.status?.commits ?? [], 'The set was deleted')),
     });
-    fleets.onChange((fleet) => this.#loop.add(storeKey(fleet), APART_MS));
+    fleets.onChange((fleet) => this.fleetChanged(storeKey(fleet)));
     // Any Release may have a name that a set wants.
     releases.onChange((release) => inNamespaceOf(release).forEach((key) => this.#loop.add(key, APART_MS)));
     clusters.onLabels((cluster) => {
@@ -162,71 +197,120 @@ export class Sets {
     });
   }
 
-  async #reconcile(set: ReleaseSet, turn: Turn, { isSecond = false } = {}): Promise<Requeue> {
-    const { key, signal } = turn;
-    if (set.spec.suspend === true) {
-      this.#expansions.forget(key);
-      return await this.#stop(set, ['Suspended', 'suspended by spec.suspend'], {});
-    }
-    let latest: SetSituation['latest'] | undefined;
+  async #reconcile(set: ReleaseSet, turn: Turn): Promise<Requeue> {
+    if (set.spec.suspend === true) this.#expansions.forget(turn.key);
+    const outcome: Requeue | Freeze =
+      set.spec.suspend === true
+        ? { verdict: ['Suspended', 'suspended by spec.suspend'], next: {} }
+        : await this.#follow(set, turn);
+    if (!('verdict' in outcome)) return outcome;
     try {
-      const { result, dueMs } = await this.#expansions.of(set, this.#clientOf(set), signal);
-      const requeueAfterMs = dueMs - performance.now();
-      if (result instanceof ExpansionError)
-        return await this.#stop(
-          set,
-          ['ExpansionFailed', `${result.message}\nnothing is written or deleted`],
-          { requeueAfterMs },
-        );
-      latest = result;
-      const situation = await this.#situationOf(set, result);
-      const decision = decideSet(situation);
-      if (isSecond || decision.pruning.deletions.length === 0)
-        return { requeueAfterMs: Math.min(requeueAfterMs, await this.#carryOut(situation, decision)) };
-      // A watch that is late must not decide what is deleted.
-      this.#expansions.outdate(key, { clusters: true });
-      return await this.#reconcile(set, turn, { isSecond: true });
+      return await this.#whileFrozen(set, outcome);
     } catch (error) {
-      if (error instanceof Rejected)
-        return await this.#stop(set, ['Rejected', error.message], { retry: true }, latest);
-      if (!(error instanceof Halt)) throw error;
-      const reason = error.reason === 'Progressing' ? 'Progressing' : 'Rejected';
-      return await this.#stop(set, [reason, error.message], { retry: error.resume !== 'event' });
+      const { verdict, next } = freezeFor(error, outcome.latest);
+      await this.#writeStatus(set, withVerdict(set, set.status ?? {}, verdict, this.#services.now()));
+      return next;
     }
   }
 
-  async #situationOf(set: ReleaseSet, latest: SetSituation['latest']): Promise<SetSituation> {
+  /** Expands the set, decides, and writes. */
+  async #follow(set: ReleaseSet, turn: Turn, { isSecond = false } = {}): Promise<Requeue | Freeze> {
+    let latest: Latest | undefined;
+    try {
+      const { result, dueMs } = await this.#expansions.of(set, this.#clientOf(set), turn.signal);
+      const requeueAfterMs = dueMs - performance.now();
+      if (result instanceof ExpansionError) {
+        const verdict: Verdict = ['ExpansionFailed', `${result.message}\nnothing is written or deleted`];
+        return { verdict, next: { requeueAfterMs }, commit: result.commit };
+      }
+      latest = result;
+      const seen = await this.#see(set);
+      if (seen === undefined) return LATER;
+      const decision = decideSet({ ...seen, latest });
+      if (isSecond || decision.pruning.deletions.length === 0)
+        return { requeueAfterMs: Math.min(requeueAfterMs, await this.#carryOut(decision)) };
+      // A watch that is late must not decide what is deleted.
+      this.#expansions.outdate(turn.key, { clusters: true });
+      return await this.#follow(set, turn, { isSecond: true });
+    } catch (error) {
+      return freezeFor(error, latest);
+    }
+  }
+
+  /** A set that follows nothing still records what its Fleet finds, and goes back if a user says so. */
+  async #whileFrozen(set: ReleaseSet, { verdict, next, latest, commit }: Freeze): Promise<Requeue> {
+    const seen = await this.#see(set);
+    if (seen === undefined) return LATER;
+    const decision = decideSet({ ...seen, ...frozen(seen) });
+    if (seen.fleet !== undefined && isOwnFleet(seen.fleet, set)) await this.#store(decision);
+    if (decision.releases.length > 0) await this.#knownOf(set).writer.write(this.#clientOf(set), decision);
+    const outcome = decision.scene.latest.releases.size === 0 ? {} : setStatusOf(decision);
+    const { applications, releases } = outcome;
+    const status = withVerdict(
+      set,
+      { ...set.status, ...defined({ applications, releases }) },
+      verdict,
+      seen.now,
+    );
+    const broken = commit === undefined ? undefined : { commit, why: verdict[1].split('\n')[0] ?? '' };
+    await this.#writeStatus(
+      set,
+      latest
+        ? withCommits({ set, latest, fleet: undefined }, status)
+        : { ...status, ...commitsWhileFrozen(set, outcome, broken) },
+    );
+    return next;
+  }
+
+  /** The Fleet, its records and the Releases are read in one moment. @returns undefined if they may not fit together yet */
+  async #see(set: ReleaseSet): Promise<Omit<SetSituation, 'latest'> | undefined> {
     const { name, namespace } = set.metadata;
-    const near = this.#options.releases.list().filter(({ metadata }) => metadata.namespace === namespace);
+    const known = this.#knownOf(set);
+    const record = await known.record.get();
     const fleet = this.#options.fleets.get(storeKey(set));
-    const versions = [
-      set.status?.revision,
+    const course = fleet === undefined ? {} : this.#options.courseOf(fleet);
+    if (course === undefined) return undefined;
+    const near = this.#options.releases.list().filter(({ metadata }) => metadata.namespace === namespace);
+    const deleted = new Map(known.deleted);
+    const own = [...near.filter((release) => isOfSet(release, name)), ...deleted.values()];
+    const revisions = await this.#revisions.load(set, [
+      ...versionsInUse(fleet, record, own),
       set.status?.generated,
-      ...versionsInUse(
-        fleet,
-        near.filter((release) => isOfSet(release, name)),
-      ),
-    ];
-    const revisions = await this.#revisions.load(set, versions);
+    ]);
     const releases = new Map(near.map((release) => [release.metadata.name, release]));
     const isStale = (release: Release): boolean => this.#services.stale.health.has(release);
-    return { set, latest, releases, fleet, revisions, isStale, now: this.#services.now() };
+    return {
+      set,
+      record,
+      fleet,
+      ...course,
+      releases,
+      deleted,
+      revisions,
+      isStale,
+      now: this.#services.now(),
+    };
   }
 
   /** @returns the time until the next reconcile is due (ms) */
-  async #carryOut(situation: SetSituation, decision: SetDecision): Promise<number> {
-    const { revisions, now } = situation;
-    let { set } = situation;
-    const { writer } = this.#knownOf(set);
-    const client = this.#clientOf(set);
-    if (decision.conflicts.length === 0) await writer.test(client, situation, decision);
-    for (const revision of decision.store) await this.#revisions.put(set, revision);
-    if (decision.conflicts.length === 0) set = await this.#withGenerated(set, decision);
-    await writer.write(client, situation, decision);
-    const stored = [...revisions.keys(), ...decision.store.map(({ version }) => version)].sort();
-    await this.#writeStatus(set, { ...setStatusOf(situation, decision), revisions: stored });
+  async #carryOut(decision: SetDecision): Promise<number> {
+    const { scene, conflicts } = decision;
+    const { writer, deleted } = this.#knownOf(scene.set);
+    const client = this.#clientOf(scene.set);
+    if (conflicts.length === 0) await writer.test(client, decision);
+    await this.#store(decision);
+    const set = conflicts.length === 0 ? await this.#withGenerated(scene.set, decision) : scene.set;
+    await writer.write(client, decision);
+    for (const name of scene.deleted?.keys() ?? []) deleted.delete(name);
+    const stored = [...scene.revisions.keys(), ...decision.store.map(({ version }) => version)].sort();
+    await this.#writeStatus(set, { ...setStatusOf(decision), revisions: stored });
     await this.#revisions.keepOnly(set, stored);
-    return decision.requeueAt - now.getTime();
+    return decision.requeueAt - scene.now.getTime();
+  }
+
+  async #store({ scene: { set }, store, record }: SetDecision): Promise<void> {
+    for (const revision of store) await this.#revisions.put(set, revision);
+    if (await this.#knownOf(set).record.put(record)) this.#options.wakeFleet(storeKey(set));
   }
 
   /** A Release reads that revision before it prunes, to see what the others will take. */
@@ -239,18 +323,6 @@ export class Sets {
     });
     if (after !== undefined) this.#knownOf(set).written.wrote(after);
     return after ?? set;
-  }
-
-  /** @param latest the Releases that are to blame */
-  async #stop(
-    set: ReleaseSet,
-    verdict: Verdict,
-    next: Requeue,
-    latest?: SetSituation['latest'],
-  ): Promise<Requeue> {
-    const status = withVerdict(set, set.status ?? {}, verdict, this.#services.now());
-    await this.#writeStatus(set, latest ? withCommits({ set, latest, fleet: undefined }, status) : status);
-    return next;
   }
 
   async #writeStatus(set: ReleaseSet, status: ReleaseSetStatus): Promise<void> {
@@ -274,7 +346,8 @@ export class Sets {
     const written = new OwnWrites((kind, name) =>
       (kind === 'Release' ? releases : kind === 'Fleet' ? fleets : this.#sets).get(name),
     );
-    const created = { uid, written, writer: new SetWriter(written) };
+    const record = new StoredRecord(this.#services.home.client, set);
+    const created: Known = { uid, written, writer: new SetWriter(written), record, deleted: new Map() };
     this.#known.set(key, created);
     return created;
   }
@@ -288,4 +361,17 @@ export class Sets {
   #clientOf(set: ReleaseSet): KubeClient {
     return this.#accounts.clientFor(set, this.#options.defaultServiceAccount);
   }
+}
+
+/** @throws the error if it is unexpected */
+function freezeFor(error: unknown, latest: Latest | undefined): Freeze {
+  if (error instanceof Rejected)
+    return {
+      verdict: ['Rejected', new Redaction(latest?.secrets).apply(error.message)],
+      next: { retry: true },
+      latest,
+    };
+  if (!(error instanceof Halt)) throw error;
+  const reason = error.reason === 'Progressing' ? 'Progressing' : 'Rejected';
+  return { verdict: [reason, error.message], next: { retry: error.resume !== 'event' } };
 }

@@ -3,7 +3,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { FIELD_MANAGER, FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { SetDecision, SetSituation } from '../../engine/sets/decide.ts';
+import type { SetDecision } from '../../engine/sets/decide.ts';
 import { digestOf, jsonPatchTo, written } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { adviceOnRights, UnknownUser } from '../../kube/refusal.ts';
@@ -39,27 +39,31 @@ export class SetWriter {
   /** Asks the API server about each Release that would change, also if its turn comes much later. @throws Rejected */
   async test(
     client: KubeClient,
-    { latest, releases }: SetSituation,
-    { target, fleet }: SetDecision,
+    { scene: { latest, releases }, generated, fleet }: SetDecision,
   ): Promise<void> {
     const changing = [...latest.releases].filter(
       ([name, wanted]) => ![digestOf(releases.get(name)), this.#tested.get(name)].includes(digestOf(wanted)),
     );
     const testOne = async ([name, wanted]: [string, Release]): Promise<void> => {
-      const release = written(releases.get(name), wanted, target.version);
+      const release = written(releases.get(name), wanted, generated);
       // Its status may change at any moment.
       await rejecting(release, send(client, release, jsonPatchTo(release).slice(1), true));
       this.#tested.set(name, digestOf(wanted));
     };
-    await pMap(changing, testOne, { concurrency });
+    // The status names the first in the list, not the fastest, so that it stays the same from try to try.
+    const errors = new Map<number, unknown>();
+    const tryOne = async (one: [string, Release], index: number): Promise<void> => {
+      if (errors.size === 0) await testOne(one).catch((error: unknown) => errors.set(index, error));
+    };
+    await pMap(changing, tryOne, { concurrency });
+    if (errors.size > 0) throw errors.get(Math.min(...errors.keys()));
     if (typeof fleet === 'object') await rejecting(fleet, send(client, fleet, fleetPatch(fleet), true));
   }
 
   /** An object that has changed meanwhile is left to the reconcile that its watch event starts. @throws Rejected */
   async write(
     client: KubeClient,
-    { set, fleet: live }: SetSituation,
-    { releases, fleet, pruning }: SetDecision,
+    { scene: { set, fleet: live }, releases, fleet, pruning }: SetDecision,
   ): Promise<void> {
     const put = async (object: Release | Fleet, patch: readonly object[]): Promise<boolean> => {
       const after = await rejecting(object, send(client, object, patch, false));

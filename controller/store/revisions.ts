@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { packRender, RENDER_SECRET_TYPE, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
-import type { Revisions } from '../../engine/sets/members.ts';
+import type { Revisions } from '../../engine/sets/situation.ts';
 import { isStoredAs, renderOf, type Revision } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { memoryToParse } from '../../kube/transport/jsonSize.ts';

@@ -2,9 +2,9 @@ import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import { fleetSpecOf } from '../sets/decide.ts';
+import { fleetSpecOf } from '../sets/situation.ts';
 import { compileSet } from '../sets/expand.ts';
-import { ExpansionError } from '../sets/template.ts';
+import { ExpansionError } from '../sets/errors.ts';
 import { reviewFleet } from './fleet.ts';
 import { type Review, reviewSchema } from './review.ts';
 
@@ -31,7 +31,7 @@ export async function reviewSet(object: KubeObject): Promise<Review> {
     apiVersion: API_VERSION,
     kind: 'Fleet',
     metadata: { name, namespace },
-    spec: fleetSpecOf(set, 'first'),
+    spec: { ...fleetSpecOf(set), version: 'first' },
   };
   const { problems, warnings } = await reviewFleet(fleet);
   const inSet = (text: string): string =>

@@ -42,7 +42,10 @@ export function carryOut(situation: Situation): Write[] | undefined {
     return [result(situation, action, 'Done', `${version} is the wanted version`)];
   }
   if (rollout?.status?.lastAction === name) return [result(situation, action, 'Done', doneText(rollout))];
-  const effect = VERBS[action.spec.verb](situation, action);
+  const effect = (action.spec.application === undefined ? VERBS[action.spec.verb] : onApplication)(
+    situation,
+    action,
+  );
   if ('writes' in effect) return effect.writes;
   return 'done' in effect
     ? [result(situation, action, 'Done', effect.done)]
@@ -54,6 +57,7 @@ function doneText({ metadata, spec, status = {} }: FleetRollout): string {
 }
 
 const EXPIRES_MS = 10 * 60_000;
+const EXPIRED = { refused: 'no controller took it within 10 minutes: create it again if it is still right' };
 
 /** What was right for a paused rollout may be wrong long after. */
 function isExpired({ spec, metadata }: FleetAction, { now }: Situation): boolean {
@@ -70,8 +74,7 @@ function onRollout(
   ) => StatusChange | { refused: string },
 ): Verb {
   return (situation, action) => {
-    if (isExpired(action, situation))
-      return { refused: 'no controller took it within 10 minutes: create it again if it is still right' };
+    if (isExpired(action, situation)) return EXPIRED;
     const rollout = currentRollout(situation);
     const { rollout: named } = action.spec;
     if (
@@ -140,7 +143,7 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
 
   SetVersion: (situation, action) => {
     const { version = '' } = action.spec;
-    const { fleet, storedVersions } = situation;
+    const { fleet, ofSet: { stored: storedVersions } = {} } = situation;
     if (storedVersions?.includes(version) === false)
       return {
         refused: `${version} is no stored revision of the set: use one of ${firstLines(storedVersions, 10).join(', ')}`,
@@ -148,6 +151,13 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
     const current = currentRollout(situation);
     if (version === fleet.status?.version && current !== undefined && !needsAgain(situation, current)) {
       if (action.spec.expedite === true && isActive(current)) return VERBS.Expedite(situation, action);
+      const { held = [] } = situation.ofSet ?? {};
+      if (held.length > 0 && current.status?.state === 'Completed')
+        return (
+          closedWindow(situation, action) ?? {
+            done: `its set takes ${firstLines(held, 5).join(', ')} back to ${version}`,
+          }
+        );
       return { done: `${version} was already the wanted version; its rollout is unchanged` };
     }
     return (
@@ -201,6 +211,34 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
     return { refused: `wave ${wave} does not wait for an approval; ${others}` };
   }),
 };
+
+/** The Fleet only checks a decision about one application. Its set carries it out, beside the rollout of the others. */
+function onApplication(situation: Situation, action: FleetAction): Effect {
+  const { fleet, ofSet } = situation;
+  const { verb, application = '', version = '', expedite, acceptLevels } = action.spec;
+  const { completedVersions: completed = [], hold } = fleet.status ?? {};
+  const oneOf = (names: readonly string[]): string => firstLines(names, 10).join(', ') || 'none';
+  if (ofSet === undefined) return { refused: 'only the Fleet of a ReleaseSet has applications' };
+  if (verb === 'Resume' && acceptLevels !== true) {
+    if (isExpired(action, situation)) return EXPIRED;
+    return ofSet.held.includes(application)
+      ? { done: `${application} is tried again, from its first wave on` }
+      : { refused: `${application} has neither failed nor been stopped; these have: ${oneOf(ofSet.held)}` };
+  }
+  if (verb !== 'SetVersion' || expedite !== true)
+    return { refused: '--application works with a plain resume, and with set-version --expedite' };
+  const known = ofSet.applications();
+  if (!known.includes(application))
+    return { refused: `the set has no application ${application}, but: ${oneOf(known)}` };
+  if (!completed.includes(version) || !ofSet.stored.includes(version))
+    return { refused: `one application can only go back to a completed revision: ${oneOf(completed)}` };
+  const rollout = currentRollout(situation);
+  if (hold !== undefined && (rollout === undefined || isActive(rollout)))
+    return {
+      refused: `all applications are on their way to ${hold.version}: wait for that rollout, or abort it`,
+    };
+  return closedWindow(situation, action) ?? { done: `${application} goes back to ${version}` };
+}
 
 /** Expediting in a closed window needs its own right. */
 function closedWindow({ fleet, now }: Situation, { spec }: FleetAction): { refused: string } | undefined {

@@ -4,8 +4,9 @@ import { mayFail } from './evidence/budget.ts';
 import { type Baseline, fixedBreach, isMeasured, judge } from './evidence/judge.ts';
 import { isWell, type Member } from './members/member.ts';
 import { numberOf } from './rollout/names.ts';
-import { currentRollout, type Situation, type Write } from './state/situation.ts';
+import { currentRollout, type OfSet, type Situation, type Write } from './state/situation.ts';
 import { mostCommon } from './state/versions.ts';
+import { MAX_COMPLETED_VERSIONS } from '../../api/limits.ts';
 
 /**
  * A new Fleet takes the version that it finds as completed, if the members pass with it (docs/guides/fleet.md, "A new Fleet"). It tries until it
@@ -13,6 +14,7 @@ import { mostCommon } from './state/versions.ts';
  */
 export function adoptVersion(situation: Situation): Write[] | undefined {
   const { fleet, members, isAsking = false } = situation;
+  if (situation.ofSet !== undefined) return adoptOfSet(situation, situation.ofSet);
   const { version: wanted, currentVersion } = fleet.status ?? {};
   if (wanted === undefined || currentVersion !== undefined || isAsking || !isUntouched(situation))
     return undefined;
@@ -24,6 +26,19 @@ export function adoptVersion(situation: Situation): Write[] | undefined {
     : mostCommon(found.flatMap((one) => (one !== undefined && others.includes(one) ? one : [])));
   if (version === undefined || !passes(version, situation)) return undefined;
   const status: FleetStatus = { ...fleet.status, currentVersion: version, completedVersions: [version] };
+  return [{ do: 'writeStatus', object: { ...fleet, status } }];
+}
+
+/** A set knows itself which content is good. Its members alone would not tell: they may only be the canary. */
+function adoptOfSet(situation: Situation, { base, isGood }: OfSet): Write[] | undefined {
+  const { fleet } = situation;
+  const { version, currentVersion, completedVersions = [] } = fleet.status ?? {};
+  if (version === undefined || base === undefined || currentRollout(situation) !== undefined)
+    return undefined;
+  const good = isGood ? [version, base] : [base];
+  if (currentVersion === base && good.every((one) => completedVersions.includes(one))) return undefined;
+  const all = [...new Set([...good, ...completedVersions])].slice(0, MAX_COMPLETED_VERSIONS);
+  const status: FleetStatus = { ...fleet.status, currentVersion: base, completedVersions: all };
   return [{ do: 'writeStatus', object: { ...fleet, status } }];
 }
 

@@ -1,7 +1,7 @@
-import { FLEET_ATTEMPT, SYNC } from '../../api/annotations.ts';
+import { FLEET_ATTEMPT, SET_LEAVING, SYNC } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
-import { jsonPatchTo, written } from '../revisions/revision.ts';
-import type { MemberAdapter } from './adapter.ts';
+import { digestOf, jsonPatchTo, written } from '../revisions/revision.ts';
+import type { MemberAdapter, MemberChange } from './adapter.ts';
 import { readRelease, requestFor } from './release.ts';
 
 /** A Release of a ReleaseSet. Its version is a revision of the set, which gives it its whole spec. */
@@ -13,14 +13,35 @@ export const SET_MEMBERS: MemberAdapter = {
     unnamedIn: undefined,
   }),
   slotOf: () => undefined,
-  patch: (object, _, { version, attempt, generated }) => {
-    if (generated === undefined) return { refused: `revision ${version} does not have it` };
-    const next = written(object as Release, generated, version);
-    const request = attempt && {
-      [FLEET_ATTEMPT]: attempt.id,
-      [SYNC]: requestFor(object as Release, attempt),
-    };
-    const annotations = { ...next.metadata.annotations, ...request };
-    return { type: 'json', patch: jsonPatchTo({ ...next, metadata: { ...next.metadata, annotations } }) };
-  },
+  patch: (object, _, change) => ({ type: 'json', patch: jsonPatchTo(changed(object as Release, change)) }),
 };
+
+/** A Release that the revision lacks is marked, and its set deletes it. One that has the content is only written to try that again. */
+function changed(live: Release, change: MemberChange): Release {
+  const { version, attempt, generated } = change;
+  const reached = attempt && { [FLEET_ATTEMPT]: attempt.id };
+  if (generated === undefined) return annotated(live, { ...reached, [SET_LEAVING]: version });
+  const next = annotated({ ...live, ...written(live, generated, version) }, { ...reached });
+  return attempt === undefined
+    ? next
+    : withSync(next, { id: attempt.id, isForced: digestOf(live) === digestOf(generated) });
+}
+
+/** The Release that a Fleet creates. */
+export function created(generated: Release, { version, attempt }: MemberChange): Release {
+  const next = written(undefined, generated, version);
+  return attempt === undefined
+    ? next
+    : withSync(annotated(next, { [FLEET_ATTEMPT]: attempt.id }), { id: attempt.id, isForced: false });
+}
+
+export function withSync(release: Release, request: NonNullable<MemberChange['attempt']>): Release {
+  return annotated(release, { [SYNC]: requestFor(release, request) });
+}
+
+function annotated(release: Release, more: Record<string, string>): Release {
+  return {
+    ...release,
+    metadata: { ...release.metadata, annotations: { ...release.metadata.annotations, ...more } },
+  };
+}

@@ -1,6 +1,7 @@
-import { hash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import {
-  FLEET_ATTEMPT,
+  SET_APPLICATION,
+  SET_LEAVING,
   SET_DIGEST,
   SET_ELEMENT,
   SET_KEYS,
@@ -11,7 +12,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
-import { isMap } from '../objects/value.ts';
+import { isMap, omit } from '../objects/value.ts';
 
 /** Fields of a Release that belong to whoever is on call. */
 export const HELD = ['pin', 'suspend', 'suspendReason'] as const;
@@ -35,7 +36,7 @@ export function withDigest(
   pinned: Release['spec'],
   contents: readonly string[],
 ): Release {
-  const { [SET_ELEMENT]: _, ...own } = metadata.annotations ?? {};
+  const own = omit(metadata.annotations ?? {}, SET_ELEMENT, SET_APPLICATION);
   const digest = hash('sha256', canonicalJson([metadata.labels, own, spec, contents])).slice(0, 32);
   return {
     ...type,
@@ -64,7 +65,11 @@ export function renderOf(releases: Revision['releases']): { renderRef: string; t
 
 /** @param origin such as a commit */
 export function revisionOf(releases: Revision['releases'], origin: string): Revision {
-  const id = renderOf(releases).renderRef.slice('sha256:'.length).slice(0, ID_LENGTH);
+  // The digest of renderOf, without its whole text in memory.
+  const digest = createHash('sha256').update('[');
+  for (const [index, name] of [...releases.keys()].sort().entries())
+    digest.update(`${index === 0 ? '' : ','}${canonicalJson(releases.get(name))}`);
+  const id = digest.update(']').digest('hex').slice(0, ID_LENGTH);
   return { version: `${origin.replaceAll(/[^\w.+-]|^[.+-]/g, '_').slice(0, 100)}-${id}`, releases };
 }
 
@@ -72,18 +77,26 @@ export function isStoredAs(version: string, renderRef: string): boolean {
   return renderRef.startsWith(`sha256:${version.slice(-ID_LENGTH).padEnd(ID_LENGTH, '-')}`);
 }
 
-/** What a Fleet has completed. */
-export interface Proven {
-  versions: readonly string[];
-  /** The last one. */
-  current: Revision | undefined;
+/** The version of the rollout that has come to the deletion of a Release. */
+export function leavingIn(release: KubeObject | undefined): string | undefined {
+  return release?.metadata.annotations?.[SET_LEAVING];
 }
 
-/** Whether a rollout has given the member something that no rollout has completed with. */
-export function isUnproven(member: KubeObject, { versions, current }: Proven): boolean {
-  if (member.metadata.annotations?.[FLEET_ATTEMPT] === undefined) return false;
-  const isAsCompleted = digestOf(current?.releases.get(member.metadata.name)) === digestOf(member);
-  return !isAsCompleted && !versions.includes(revisionNameOf(member) ?? '');
+/** Undoes `written`, for a Release whose revision is gone. */
+export function asGenerated({ apiVersion, kind, metadata, spec }: Release): Release {
+  const { name, namespace = '', labels, annotations } = metadata;
+  const [ownLabels = '', ownAnnotations = ''] = (annotations?.[SET_KEYS] ?? '').split(';');
+  const only = (map: Record<string, string> = {}, keys: string): Record<string, string> =>
+    Object.fromEntries(Object.entries(map).filter(([key]) => keys.split(',').includes(key)));
+  return {
+    ...{ apiVersion, kind, spec: omit(spec, ...HELD) },
+    metadata: {
+      name,
+      namespace,
+      labels: only(labels, `${ownLabels},${SET_LABEL}`),
+      annotations: only(annotations, `${ownAnnotations},${SET_DIGEST}`),
+    },
+  };
 }
 
 /** The Release after its set has written it. Pins, suspensions, and labels and annotations of others stay. */
@@ -103,7 +116,7 @@ export function written(live: Release | undefined, wanted: Release, version: str
       ...live?.metadata,
       labels: { ...without(live?.metadata.labels, oldLabels), ...labels },
       annotations: {
-        ...without(live?.metadata.annotations, oldAnnotations),
+        ...without(live?.metadata.annotations, `${oldAnnotations},${SET_LEAVING}`),
         ...annotations,
         [SET_KEYS]: keys,
         [SET_REVISION]: version,
@@ -156,4 +169,9 @@ export function applicationOf({ spec: { source, content } }: Release): string {
     (chart ?? configMap ?? flux)?.name,
     content?.path,
   ]);
+}
+
+/** What people know a version by, such as the commit. */
+export function originIn(version: string): string {
+  return version.replace(/(?:_\d+)?-[0-9a-f]{12}$/, '');
 }

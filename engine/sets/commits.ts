@@ -2,9 +2,9 @@ import { hash } from 'node:crypto';
 import type { ReleaseSetStatus } from '../../api/set.ts';
 import { replaced, type StoredCommit, wantsCommits, withCurrent } from '../notifications/commits.ts';
 import { conditionOf } from '../status/conditions.ts';
-import type { SetSituation } from './decide.ts';
 import { digestOf } from '../revisions/revision.ts';
-import type { Latest } from './target.ts';
+import type { Latest, SetSituation } from './situation.ts';
+import { MAX_COMMITS } from '../../api/notifications.ts';
 
 interface Expanded extends Pick<SetSituation, 'set' | 'latest' | 'fleet'> {
   /** A Release that has got the latest revision, and is pinned to something else. */
@@ -19,7 +19,7 @@ export function withCommits(situation: Expanded, status: ReleaseSetStatus): Rele
 
 function commitsOfSet(
   { set, latest, fleet, pinned }: Expanded,
-  { conditions, revision, releases }: ReleaseSetStatus,
+  { conditions, revision, releases, applications = [] }: ReleaseSetStatus,
 ): readonly StoredCommit[] {
   const before = set.status?.commits ?? [];
   const commit = commitOf(latest);
@@ -33,7 +33,10 @@ function commitsOfSet(
   const hasFailed =
     reason === 'ReleasesFailed'
       ? !isNew && !isRolling && releases?.outdated === 0
-      : ['RolloutStopped', 'Conflict', 'Rejected'].includes(reason ?? '');
+      : reason === 'RolloutStopped'
+        ? !applications.some(({ state }) => state === 'RollingOut') ||
+          !applications.some(({ isHeld }) => isHeld === true)
+        : reason === 'Conflict' || reason === 'Rejected';
   const state = reason === 'ReleasesReady' ? 'Succeeded' : hasFailed ? 'Failed' : 'Pending';
   if (pinned !== undefined && !hasFailed) {
     if (!isNew && before[0]?.state !== 'Pending') return before;
@@ -45,6 +48,38 @@ function commitsOfSet(
   const waiting = reason === 'WaitingForApproval' ? 'Its deletions wait for an approval.' : pending;
   const description = state === 'Pending' ? waiting : (message.split('\n')[0] ?? '');
   return withCurrent(before, { commit, of, state, description });
+}
+
+/**
+ * The statuses while a set is suspended or cannot be expanded. A pending commit ends by what its Releases do.
+ * @param outcome the status that the set would have with its last expansion
+ * @param broken the commit that cannot be expanded
+ */
+export function commitsWhileFrozen(
+  { spec, status }: SetSituation['set'],
+  outcome: ReleaseSetStatus,
+  broken: { commit: string; why: string } | undefined,
+): Pick<ReleaseSetStatus, 'commits'> {
+  if (!wantsCommits(spec)) return {};
+  const { reason, message = '' } = conditionOf(outcome.conditions, 'Ready') ?? {};
+  const state =
+    reason === 'ReleasesReady'
+      ? 'Succeeded'
+      : reason === 'ReleasesFailed' || reason === 'RolloutStopped'
+        ? 'Failed'
+        : undefined;
+  const ended = (status?.commits ?? []).flatMap((one) =>
+    one.state === 'Pending' && state !== undefined
+      ? withCurrent([], { ...one, state, description: message.split('\n')[0] ?? '' })
+      : one,
+  );
+  const known = spec.suspend === true ? replaced(ended, 'The set was suspended') : ended;
+  const isNews = broken !== undefined && !known.some(({ commit }) => commit === broken.commit);
+  const failed = isNews
+    ? withCurrent([], { commit: broken.commit, of: broken.commit, state: 'Failed', description: broken.why })
+    : [];
+  const commits = [...failed, ...known].slice(0, MAX_COMMITS);
+  return commits.length === 0 ? {} : { commits };
 }
 
 /** The commit that all Releases read, or else the one that has made them, as for charts whose versions are listed in Git. */

@@ -1,106 +1,194 @@
 import { ADOPTION_POLICY, SET_LABEL } from '../../api/annotations.ts';
-import type { Fleet, FleetSpec } from '../../api/fleet/fleet.ts';
+import type { Fleet } from '../../api/fleet/fleet.ts';
 import { API_VERSION } from '../../api/group.ts';
 import { labelValue, ownedBy } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
-import type { ReleaseSet } from '../../api/set.ts';
 import { canonicalJson } from '../objects/canonical.ts';
-import { conditionOf } from '../status/conditions.ts';
-import { applicationsIn } from './applications.ts';
-import { withLiveCommits } from './lostCommits.ts';
-import { provenBy, type Revisions } from './members.ts';
-import { siteOf, type Waiting, waitingForCanary } from './newcomers.ts';
+import { isOfSet, leavingIn, originIn, type Revision, revisionOf, written } from '../revisions/revision.ts';
+import { admitNewcomers, advanceInstalls } from './arrivals.ts';
+import { trackChanges } from './changes.ts';
+import { openLedger } from './firstRecord.ts';
+import { isFleetBusy, learn } from './learn.ts';
+import { courseOf, firstOrigin, needsPlan, nextPlan, withoutOrphans } from './plan.ts';
 import { decidePrune, type Pruning } from './prune.ts';
-import {
-  digestOf,
-  isEdited,
-  isOfSet,
-  isUnproven,
-  type Revision,
-  revisionNameOf,
-  written,
-} from '../revisions/revision.ts';
-import { hasClaimed } from './siblings.ts';
-import { agrees, type Choice, type Latest, latestRevision, targetOf } from './target.ts';
-
-export interface SetSituation {
-  set: ReleaseSet;
-  latest: Latest;
-  /** The Releases in its namespace, by name. */
-  releases: ReadonlyMap<string, Release>;
-  /** The Fleet of its name. */
-  fleet: Fleet | undefined;
-  revisions: Revisions;
-  /** Whether the status of a Release may be behind its objects, as after a restart. */
-  isStale?: (release: Release) => boolean;
-  now: Date;
-}
+import { hasSameContents, isHeld, isSameContent, type Ledger, type SetRecord } from './record.ts';
+import { isOwnFleet, type Latest, nameOf, type Scene, sceneOf, type SetSituation } from './situation.ts';
+import { chooseTurns } from './turns.ts';
+import { corrected, directWrites } from './writes.ts';
 
 /** What is written, in this order. Each write is safe to be the last one. */
 export interface SetDecision {
   /** If there are any, nothing is written. */
   conflicts: string[];
-  /** The revision that the Releases have or are getting. */
-  target: Revision;
-  /** The version of the latest revision, which they may get later. It is in the status before any other write. */
-  generated: string;
   store: Revision[];
+  /** Undefined without a Fleet. */
+  record: SetRecord | undefined;
+  /** The version of the latest revision, which the Releases may get later. It is in the status before any Release is written. */
+  generated: string;
   /** Those without a resourceVersion are created. */
   releases: Release[];
   /** Created if it has no resourceVersion. */
-  fleet?: Fleet | 'delete';
+  fleet?: Fleet | 'delete' | undefined;
   pruning: Pruning;
+  /** Why open changes are not in the rollout, by their names. */
+  waiting?: ReadonlyMap<string, string>;
   /** When to decide again, in milliseconds since the epoch. */
   requeueAt: number;
-  members: readonly Release[];
-  orphans: readonly Release[];
+  scene: Scene;
 }
 
-/** Decides the next writes of a set (docs/reference/sets.md, "Revisions"). */
+/** When to look again at a status that may be out of date (ms). If it proves right, nothing is written, and no event comes. */
+const STALE_MS = 5_000;
+
+/**
+ * Decides the next writes of a set (docs/reference/sets.md, "With a Fleet"). Without a Fleet, each Release gets its latest content at once.
+ *
+ * With a Fleet, these terms hold:
+ * - The *content* of a Release is what the template makes for it, with the files that it reads. A digest identifies it.
+ * - Content is *good* once a rollout has completed with it. The *record* has the good content of each Release.
+ * - A *change* is what one application is to get, or the deletion of some of its Releases. It is *open*, or else *held*: failed at the
+ *   gate, or stopped by a user. It ends when it is good everywhere, or when the source wants something else for that application.
+ * - A *plan* is what the Fleet does in one rollout. Its revision is the good content with some open changes, and never has a held one.
+ *
+ * 1. The record learns from the Fleet: what users have decided, and whether its rollout has completed or failed.
+ * 2. The latest expansion is compared with the record, which begins, continues or ends changes. Good content is extended to new accounts,
+ *    and to the applications of a new set that are ready in their first wave.
+ * 3. The set writes what needs no proof: deleted Releases return, edits are undone, and abandoned content goes back.
+ * 4. If nothing of that is left, and the plan no longer fits, the Fleet gets a new one. Only the Fleet spreads content that is not good.
+ * 5. An orphan is deleted once the Fleet has marked it, and no other Release may still want its objects.
+ *
+ * The record is stored before any other write, so a controller that is killed at any line leaves a set that the next one continues.
+ */
 export function decideSet(situation: SetSituation): SetDecision {
-  const { set, latest, releases, fleet, revisions, now } = situation;
-  const own = [...releases.values()].filter((release) => isOfSet(release, set.metadata.name));
-  const members = own.filter(({ metadata }) => latest.releases.has(metadata.name));
-  const orphans = own.filter(({ metadata }) => !latest.releases.has(metadata.name));
-  const choice = { latest, members, revisions, proven: provenBy(fleet, revisions) };
-  const conflicts = conflictsOf(situation);
-  const { isSettled, waiting, ...next } =
-    set.spec.fleet === undefined ? atOnce(situation, choice) : inWaves(situation, choice);
-  const isQuiet = conflicts.length === 0 && next.releases.length === 0 && next.fleet === undefined;
-  // A Release that waits may have to take over the objects of an orphan.
-  const siteIn = (release: Release): string => siteOf(release, set.spec.fleet ?? {});
-  const sites = new Set(waiting?.releases.values().map(siteIn));
-  const free = orphans.filter((orphan) => !sites.has(siteIn(orphan)));
-  const isUnsure = latest.unread?.[0] !== undefined;
-  const pruning = decidePrune(set, {
-    members,
-    orphans: free,
-    undecided: members.filter(
-      (one) => free.length > 0 && !hasClaimed(one, latest.releases.get(one.metadata.name)),
+  const scene = sceneOf(situation);
+  const { set, revisions, record, now } = scene;
+  const generated = latestRevision(scene);
+  const conflicts = scene.isFrozen === true ? [] : conflictsOf(scene);
+  const next =
+    conflicts.length > 0
+      ? { store: [], releases: [], record, pruning: decidePrune(scene, () => false) }
+      : set.spec.fleet === undefined
+        ? atOnce(scene, generated)
+        : inWaves(scene, generated);
+  const isInDoubt =
+    next.record?.changes.some(({ kind }) => kind === 'Install') === true &&
+    scene.members.some((one) => scene.isStale?.(one));
+  return {
+    ...{ ...next, conflicts, scene, generated: generated.version },
+    store: [...new Map(next.store.map((one) => [one.version, one])).values()].filter(
+      ({ version }) => !revisions.has(version),
     ),
-    isSettled: isSettled && isQuiet,
-    isUnsure,
-    now,
-  });
-  const requeueAt = Math.min(pruning.requeueAt ?? Infinity, waiting?.requeueAt ?? Infinity);
-  const whole = latestRevision(choice);
-  const store = [...new Set([...next.store, whole])].filter(({ version }) => !revisions.has(version));
-  const all = {
-    target: next.target,
-    generated: whole.version,
-    conflicts,
-    pruning,
-    members,
-    orphans,
-    requeueAt,
+    requeueAt: Math.min(next.pruning.requeueAt ?? Infinity, isInDoubt ? now.getTime() + STALE_MS : Infinity),
   };
-  return conflicts.length > 0 ? { ...all, store: [], releases: [] } : { ...next, ...all, store };
 }
 
-type Next = Pick<SetDecision, 'target' | 'store' | 'releases' | 'fleet'> & {
-  isSettled: boolean;
-  waiting?: Waiting | undefined;
-};
+type Next = Pick<SetDecision, 'store' | 'record' | 'releases' | 'fleet' | 'pruning' | 'waiting'>;
+
+function atOnce(scene: Scene, generated: Revision): Next {
+  const { set, fleet, live, isFrozen = false } = scene;
+  // A Fleet that is left from an earlier spec goes first, or it would go on writing its own revision.
+  const isLeft = fleet !== undefined && isOwnFleet(fleet, set);
+  if (isFrozen || isLeft)
+    return {
+      store: [],
+      record: scene.record,
+      releases: [],
+      fleet: isFrozen ? undefined : 'delete',
+      pruning: decidePrune(scene, () => false),
+    };
+  const releases = [...generated.releases].flatMap(([name, wanted]) => {
+    const member = live.get(name);
+    return member !== undefined && isSameContent(member, wanted)
+      ? corrected(scene, member)
+      : written(scene.releases.get(name), wanted, generated.version);
+  });
+  return {
+    store: [generated],
+    record: undefined,
+    releases,
+    pruning: decidePrune(scene, () => releases.length === 0),
+  };
+}
+
+function inWaves(scene: Scene, generated: Revision): Next {
+  const { set, latest, live, isFrozen = false } = scene;
+  const adopted = isFrozen
+    ? []
+    : [...latest.releases.keys()].flatMap((name) => (live.has(name) ? [] : (scene.releases.get(name) ?? [])));
+  if (adopted.length > 0) {
+    const releases = adopted.map((one) => labelled(one, set.metadata.name));
+    return { store: [generated], record: scene.record, releases, pruning: decidePrune(scene, () => false) };
+  }
+  const learned = learn(scene, openLedger(scene));
+  const tracked = isFrozen
+    ? learned
+    : advanceInstalls(scene, trackChanges(scene, admitNewcomers(scene, learned)));
+  const good = goodRevision(scene, tracked, generated);
+  const releases = directWrites(scene, tracked, { generated, good });
+
+  const isQuiet = !isFrozen && releases.length === 0 && !isFleetBusy(scene);
+  const isMarked = markedIn(scene, tracked);
+  const pruning = decidePrune(scene, (orphan) => isQuiet && isMarked(orphan));
+  const turns = chooseTurns(scene, tracked, pruning);
+  const { ledger = tracked, revision } =
+    isQuiet && needsPlan(scene, tracked, turns) ? nextPlan(scene, tracked, turns, good) : {};
+  const plans = isFrozen
+    ? ledger.plans
+    : ledger.plans.map((plan) => (plan.version === revision?.version ? plan : withoutOrphans(scene, plan)));
+  return {
+    ...{ releases, pruning, waiting: turns.waiting },
+    store: [generated, good, ...(revision === undefined ? [] : [revision])],
+    record: { ...ledger, plans, good: good.version },
+    fleet: isQuiet ? fleetWith(scene, plans[0]?.version) : undefined,
+  };
+}
+
+/** Returns whether it is the turn of an orphan: its deletion has passed its waves, or the running rollout has reached it. */
+function markedIn(scene: Scene, { removed, changes, plans: [plan] }: Ledger): (orphan: Release) => boolean {
+  const passed = new Set(removed);
+  const isRunning =
+    plan !== undefined &&
+    scene.fleet?.status?.version === plan.version &&
+    courseOf(scene, plan.version) === 'Running';
+  const open = changes.filter(
+    (change) => isRunning && change.kind === 'Deletion' && change.plan === plan.version && !isHeld(change),
+  );
+  const names = new Set(open.flatMap(({ wanted }) => wanted.map(([name]) => name)));
+  return (orphan) =>
+    passed.has(nameOf(orphan)) || (names.has(nameOf(orphan)) && leavingIn(orphan) === plan?.version);
+}
+
+/** @returns undefined if the Fleet is as it should be */
+function fleetWith({ set, fleet, spec: settings }: Scene, version: string | undefined): Fleet | undefined {
+  const spec = { ...settings, ...(version !== undefined && { version }) };
+  if (fleet !== undefined && canonicalJson(fleet.spec) === canonicalJson(spec)) return undefined;
+  const { name, namespace = '' } = set.metadata;
+  const metadata = fleet?.metadata ?? { name, namespace, ownerReferences: [ownedBy(set)] };
+  return { apiVersion: API_VERSION, kind: 'Fleet', metadata, spec };
+}
+
+const whole = new WeakMap<Latest, Revision>();
+
+/** The latest expansion as a revision, named after the first Release that it changes. */
+function latestRevision(scene: Scene): Revision {
+  const { latest, members } = scene;
+  return whole.getOrInsertComputed(latest, () => {
+    const changed = members.find((member) => !isSameContent(member, latest.releases.get(nameOf(member))));
+    const origin = latest.origins.get(changed?.metadata.name ?? '') ?? firstOrigin(scene);
+    return storedWith(scene, latest.releases) ?? revisionOf(latest.releases, origin);
+  });
+}
+
+function goodRevision(scene: Scene, { good }: Ledger, generated: Revision): Revision {
+  const same = storedWith(scene, good) ?? (hasSameContents(good, generated.releases) ? generated : undefined);
+  return (
+    same ?? revisionOf(good, originIn(scene.record?.good ?? (good.size === 0 ? generated.version : 'found')))
+  );
+}
+
+function storedWith({ revisions }: Scene, content: Revision['releases']): Revision | undefined {
+  return revisions.values().find(({ releases }) => hasSameContents(releases, content));
+}
 
 function conflictsOf({ set, latest, releases, fleet }: SetSituation): string[] {
   const conflicts = [...latest.releases].flatMap(([name, wanted]) => {
@@ -118,137 +206,10 @@ function conflictsOf({ set, latest, releases, fleet }: SetSituation): string[] {
     : conflicts;
 }
 
-export function isOwnFleet({ spec }: Fleet, { metadata }: ReleaseSet): boolean {
-  return spec.members.releaseSet === metadata.name;
-}
-
-function atOnce({ set, releases: live, fleet }: SetSituation, choice: Choice): Next {
-  const target = latestRevision(choice);
-  // It would go on with its own revision.
-  if (fleet !== undefined && isOwnFleet(fleet, set))
-    return { target, store: [], releases: [], fleet: 'delete', isSettled: false };
-  const releases = [...target.releases].flatMap(([name, wanted]) => {
-    const member = live.get(name);
-    const isCurrent =
-      member !== undefined && digestOf(member) === digestOf(wanted) && isOfSet(member, set.metadata.name);
-    return isCurrent ? corrected(member, choice) : written(member, wanted, target.version);
-  });
-  return { target, store: [target], releases, isSettled: true };
-}
-
-/** Undoes an edit by hand with what the member has, whatever the set wants now. */
-function corrected(member: Release, { revisions, latest }: Choice): Release[] {
-  const { name, deletionTimestamp } = member.metadata;
-  const version = revisionNameOf(member) ?? '';
-  const same = [latest.releases.get(name)].find((wanted) => digestOf(wanted) === digestOf(member));
-  const stored = revisions.get(version)?.releases.get(name) ?? same;
-  const own = stored && withLiveCommits(stored, member, same);
-  return own !== undefined && deletionTimestamp === undefined && isEdited(member, own)
-    ? [written(member, own, version)]
-    : [];
-}
-
-function inWaves(
-  { set, latest, releases: live, fleet, now, isStale = () => false }: SetSituation,
-  choice: Choice,
-): Next {
-  const { name } = set.metadata;
-  const spec = fleetSpecOf(set, fleet?.spec.version);
-  const target = targetOf(spec, choice);
-  const strangers = [...latest.releases.keys()]
-    .flatMap((one) => live.get(one) ?? [])
-    .filter((one) => !isOfSet(one, name));
-  // A Release that is taken over gets its spec from the Fleet, like any other change.
-  if (strangers.length > 0)
-    return { target, store: [], releases: strangers.map((one) => labelled(one, name)), isSettled: false };
-
-  const isSettled = agrees(target, choice) && (fleet === undefined || hasCompleted(fleet, target));
-  const from = isSettled ? () => latestRevision(choice) : provenFor(choice);
-  const waiting = fleet && waitingForCanary(spec, choice, { now, isSettled, isStale });
-  const created = [...latest.releases.keys()].flatMap((one) => {
-    const isProven =
-      fleet !== undefined ||
-      choice.members.every(
-        (member) => digestOf(member) === digestOf(latest.releases.get(member.metadata.name)),
-      );
-    const revision =
-      live.has(one) || !isProven || waiting?.releases.has(one) === true ? undefined : from(one);
-    const wanted = revision?.releases.get(one);
-    return revision === undefined || wanted === undefined
-      ? []
-      : [{ revision, release: written(undefined, wanted, revision.version) }];
-  });
-  const releases = [
-    ...created.map(({ release }) => release),
-    ...choice.members.flatMap((member) => corrected(member, choice)),
-  ];
-  const store = [target, ...created.map(({ revision }) => revision)];
-  const wanted = { ...spec, version: target.version };
-  // A Release that comes back may be the canary, so the next revision is chosen once it is there.
-  const isReturning = created.length > 0 && !isSettled;
-  if (fleet !== undefined && (isReturning || canonicalJson(fleet.spec) === canonicalJson(wanted)))
-    return { target, store, releases, isSettled, waiting };
-  const metadata = fleet?.metadata ?? {
-    name,
-    namespace: set.metadata.namespace ?? '',
-    ownerReferences: [ownedBy(set)],
-  };
-  return {
-    target,
-    store,
-    releases,
-    fleet: { apiVersion: API_VERSION, kind: 'Fleet', metadata, spec: wanted },
-    isSettled: false,
-  };
-}
-
-/**
- * The revision from which a Release returns during a rollout. An application that was added after the last completed one is only in the
- * revision of its other Releases, and must not lose its canary.
- */
-function provenFor({ latest, members, revisions, proven }: Choice): (name: string) => Revision | undefined {
-  const isLater = (name: string): boolean => proven.current?.releases.has(name) === false;
-  let byApplication: Map<string, Revision | undefined> | undefined;
-  return (name) => {
-    const wanted = latest.releases.get(name);
-    if (wanted === undefined || !isLater(name)) return proven.current;
-    const applicationOf = applicationsIn(latest.releases);
-    byApplication ??= new Map(
-      members
-        .filter((member) => isLater(member.metadata.name) && !isUnproven(member, proven))
-        .map((member) => [applicationOf(member), revisions.get(revisionNameOf(member) ?? '')]),
-    );
-    return byApplication.get(applicationOf(wanted));
-  };
-}
-
+/** An adopted Release gets its content later, like any other. */
 function labelled(release: Release, set: string): Release {
   return {
     ...release,
     metadata: { ...release.metadata, labels: { ...release.metadata.labels, [SET_LABEL]: labelValue(set) } },
   };
-}
-
-export function fleetSpecOf(
-  { metadata: { name }, spec }: ReleaseSet,
-  version: string | undefined,
-): FleetSpec {
-  const { fleet, serviceAccountName } = spec;
-  const selector = { matchLabels: { [SET_LABEL]: labelValue(name) } };
-  return {
-    ...fleet,
-    ...(serviceAccountName !== undefined && { serviceAccountName }),
-    ...(version !== undefined && { version }),
-    members: { apiVersion: API_VERSION, kind: 'Release', selector, releaseSet: name },
-  };
-}
-
-function hasCompleted({ spec, status = {} }: Fleet, { version }: Revision): boolean {
-  const { reason } = conditionOf(status.conditions, 'Converged') ?? {};
-  const isOver = reason === 'Completed' || reason === 'Diverged' || status.members?.total === 0;
-  const isOnly =
-    status.currentVersion === version || (status.currentVersion === undefined && status.members?.total === 0);
-  return (
-    isOver && isOnly && spec.version === version && status.version === version && status.hold === undefined
-  );
 }

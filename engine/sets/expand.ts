@@ -1,4 +1,4 @@
-import { ALLOW_EMPTY, SET_ELEMENT, SET_LABEL } from '../../api/annotations.ts';
+import { ALLOW_EMPTY, SET_APPLICATION, SET_ELEMENT, SET_LABEL } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import { DEFAULTS, MAX_ELEMENTS } from '../../api/limits.ts';
 import { labelValue } from '../../api/ownership.ts';
@@ -7,7 +7,9 @@ import type { ReleaseSet, ReleaseSetSpec, SetGenerator } from '../../api/set.ts'
 import { merge } from '../chart/helmRecord.ts';
 import { isMap } from '../objects/value.ts';
 import { HELD } from '../revisions/revision.ts';
-import { compileTemplate, compileValue, ExpansionError, type Template, type Variables } from './template.ts';
+import { compileTemplate, compileValue, type Scope, type Template, type Variables } from './template.ts';
+import { Budget, BudgetError } from './budget.ts';
+import { ExpansionError } from './errors.ts';
 
 /** A generator with its expressions replaced. */
 export type Query = Omit<SetGenerator, 'as'>;
@@ -32,14 +34,14 @@ interface Compiled {
   values: Template;
   overrides: readonly { when: Template; values: Template }[];
   template: Template;
+  application: Template | undefined;
+  budget: Budget;
 }
 
 /** Combinations before `where` leaves some out. */
 const MAX_ROWS = 10 * MAX_ELEMENTS;
-/** Characters of all Releases together, which one revision has to store. */
-const MAX_SIZE = 32 * 1024 * 1024;
-/** Rows between two pauses. */
-const BREATH = 200;
+/** Steps between two pauses. */
+const BREATH = 100_000;
 
 /** Checks and compiles all expressions. @throws ExpansionError */
 export function compileSet({
@@ -48,28 +50,35 @@ export function compileSet({
   values = {},
   overrides = [],
   template,
+  application,
 }: ReleaseSetSpec): Compiled {
   const names = generators.map(({ as }) => as);
   if (names.includes('values'))
     throw new ExpansionError('spec.generators: the variable values is taken: choose another name for `as`');
-  const all = [...names, 'values'];
+  const budget = new Budget();
+  const [elements, all] = [
+    { names, budget },
+    { names: [...names, 'values'], budget },
+  ];
   return {
+    budget,
     generators: generators.map(({ as, ...query }, index) => ({
       as,
-      query: compileTemplate(query, `spec.generators[${index}]`, names.slice(0, index)),
+      query: compileTemplate(query, `spec.generators[${index}]`, { names: names.slice(0, index), budget }),
     })),
-    where: where === undefined ? undefined : condition(where, 'spec.where', names),
-    values: compileTemplate(values, 'spec.values', names),
+    where: where === undefined ? undefined : condition(where, 'spec.where', elements),
+    values: compileTemplate(values, 'spec.values', elements),
     overrides: overrides.map((override, index) => ({
       when: condition(override.when, `spec.overrides[${index}].when`, all),
       values: compileTemplate(override.values, `spec.overrides[${index}].values`, all),
     })),
     template: compileTemplate(template, 'spec.template', all),
+    application: application === undefined ? undefined : compileValue(application, 'spec.application', all),
   };
 }
 
-function condition(text: string, field: string, names: readonly string[]): Template {
-  const evaluate = compileValue(text, field, names);
+function condition(text: string, field: string, scope: Scope): Template {
+  const evaluate = compileValue(text, field, scope);
   return (variables) => {
     const result = evaluate(variables);
     if (typeof result !== 'boolean') throw new ExpansionError(`${field}: the result is not true or false`);
@@ -84,13 +93,15 @@ function condition(text: string, field: string, names: readonly string[]): Templ
  */
 export function* expand(set: ReleaseSet): Generator<Query | undefined, Generated[], readonly Element[]> {
   const compiled = compileSet(set.spec);
+  const { budget } = compiled;
+  const isTired = breathOf(budget);
   let rows: Row[] = [{ variables: {}, names: [], origins: [] }];
-  for (const generator of compiled.generators) rows = yield* multiplied(rows, generator);
+  for (const generator of compiled.generators) rows = yield* multiplied(rows, generator, budget);
   const made = new Map<string, Generated & Row>();
-  let size = 0;
-  for (const [index, row] of rows.entries()) {
-    if (index % BREATH === BREATH - 1) yield;
+  for (const row of rows) {
+    if (isTired()) yield;
     const release = about(row, () => releaseOf(set, compiled, row));
+    budget.keep(release);
     if (release === undefined) continue;
     const { name } = release.metadata;
     const other = made.get(name);
@@ -99,11 +110,8 @@ export function* expand(set: ReleaseSet): Generator<Query | undefined, Generated
         `spec.template.metadata.name: ${nameOf(other)} and ${nameOf(row)} both get the name ${name}: use each generator in the name`,
       );
     made.set(name, { ...row, release });
-    size += JSON.stringify(release).length;
-    if (made.size > MAX_ELEMENTS || size > MAX_SIZE)
-      throw new ExpansionError(
-        `spec.generators: more than ${MAX_ELEMENTS} Releases, or more than ${MAX_SIZE >> 20} MiB of them: split the set`,
-      );
+    if (made.size > MAX_ELEMENTS)
+      throw new ExpansionError(`spec.generators: more than ${MAX_ELEMENTS} Releases: split the set`);
   }
   if (made.size === 0 && set.metadata.annotations?.[ALLOW_EMPTY] !== 'true')
     throw new ExpansionError(
@@ -115,12 +123,25 @@ export function* expand(set: ReleaseSet): Generator<Query | undefined, Generated
 function* multiplied(
   rows: readonly Row[],
   { as, query: queryOf }: Compiled['generators'][number],
+  budget: Budget,
 ): Generator<Query | undefined, Row[], readonly Element[]> {
   const next: Row[] = [];
-  for (const [index, row] of rows.entries()) {
-    if (index % BREATH === BREATH - 1) yield;
+  const isTired = breathOf(budget);
+  // A generator without expressions asks the same for each row, and equal questions have one answer.
+  const answers = new Map<Query, readonly Element[]>();
+  const paid = new Set<readonly Element[]>();
+  for (const row of rows) {
+    if (isTired()) yield;
     const query = about(row, () => queryOf(row.variables) as Query);
-    for (const element of query.list ?? (yield query)) {
+    if (!answers.has(query)) budget.keep(query);
+    const elements = answers.get(query) ?? query.list ?? (yield query);
+    if (query.list === undefined && !paid.has(elements)) budget.keep(elements);
+    answers.set(query, elements);
+    paid.add(elements);
+    if (next.length + elements.length > MAX_ROWS)
+      throw new ExpansionError(`spec.generators: more than ${MAX_ROWS} combinations: split the set`);
+    for (const element of elements) {
+      budget.visit(Object.keys(element).length);
       const name =
         element['name'] ?? element['tag'] ?? Object.values(element).find((one) => typeof one === 'string');
       next.push({
@@ -129,10 +150,26 @@ function* multiplied(
         origins: query.image === undefined ? row.origins : [...row.origins, String(element['tag'])],
       });
     }
-    if (next.length > MAX_ROWS)
-      throw new ExpansionError(`spec.generators: more than ${MAX_ROWS} combinations: split the set`);
   }
   return next;
+}
+
+/** Returns whether other work should get its turn. */
+function breathOf(budget: Budget): () => boolean {
+  let last = budget.stepsLeft;
+  return () => {
+    const isDue = last - budget.stepsLeft >= BREATH;
+    if (isDue) last = budget.stepsLeft;
+    return isDue;
+  };
+}
+
+/** Merging copies the maps that both have. */
+function payForMerge(weak: unknown, strong: unknown, budget: Budget): void {
+  if (!isMap(weak) || !isMap(strong)) return;
+  const keys = Object.keys(strong);
+  budget.visit(Object.keys(weak).length + keys.length);
+  for (const key of keys) payForMerge(weak[key], strong[key], budget);
 }
 
 function nameOf({ names }: Row): string {
@@ -143,7 +180,8 @@ function about<T>(row: Row, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    if (!(error instanceof ExpansionError) || row.names.length === 0) throw error;
+    if (!(error instanceof ExpansionError) || error instanceof BudgetError || row.names.length === 0)
+      throw error;
     throw new ExpansionError(`${nameOf(row)}: ${error.message}`, { cause: error });
   }
 }
@@ -157,7 +195,10 @@ function releaseOf(
   let values = compiled.values(variables) as Variables;
   for (const override of compiled.overrides) {
     const known = { ...variables, values };
-    if (override.when(known) === true) values = merge(values, override.values(known) as Variables);
+    if (override.when(known) !== true) continue;
+    const stronger = override.values(known) as Variables;
+    payForMerge(values, stronger, compiled.budget);
+    values = merge(values, stronger);
   }
   const { metadata, spec } = compiled.template({ ...variables, values }) as Pick<
     Release,
@@ -172,11 +213,16 @@ function releaseOf(
     throw new ExpansionError(`spec.template.${other}: a set does not write this field: remove it`);
   if (typeof name !== 'string' || !NAME.test(name))
     throw new ExpansionError(
-      `spec.template.metadata.name: ${JSON.stringify(name)} is no name of an object: normalize(TEXT) makes one`,
+      `spec.template.metadata.name: ${typeof name === 'object' ? 'a list or a map' : JSON.stringify(name)} is no name of an object: normalize(TEXT) makes one`,
     );
   if (namespace !== (of.namespace ?? ''))
     throw new ExpansionError(
       'spec.template.metadata.namespace: Releases are in the namespace of their set: use spec.targetNamespace',
+    );
+  const application = compiled.application?.({ ...variables, values });
+  if (application !== undefined && (typeof application !== 'string' || !/^[^\n]{1,253}$/.test(application)))
+    throw new ExpansionError(
+      'spec.application: the result is not a text of 1 to 253 characters: use a name, such as app.name',
     );
   return {
     apiVersion: API_VERSION,
@@ -185,7 +231,11 @@ function releaseOf(
       name,
       namespace,
       labels: { ...labels, [SET_LABEL]: labelValue(of.name) },
-      annotations: { ...annotations, [SET_ELEMENT]: JSON.stringify(names) },
+      annotations: {
+        ...annotations,
+        [SET_ELEMENT]: JSON.stringify(names),
+        ...(application !== undefined && { [SET_APPLICATION]: application }),
+      },
     },
     // The API server adds this default, and the result must not look like an edit.
     spec: {

@@ -13,14 +13,21 @@ import { libraryWith, METER } from '../cel/evaluate.ts';
 import { fromJson, typeName } from '../cel/values.ts';
 import { escapeCommas, imageOf } from '../render/argoSettings.ts';
 import { parseYaml } from '../yaml/yaml.ts';
+import { type Budget, STEPS } from './budget.ts';
 
 const { BOOL, DYN, STRING } = CelScalar;
+
+/** The budget of the expression that is being evaluated. As with METER, there is one at a time. */
+export const PAYER: { budget?: Budget } = {};
 
 /** The functions for the expressions of a set (docs/reference/sets.md, "Expressions"). */
 export const SET_LIBRARY = libraryWith([
   celFunc('normalize', [STRING], STRING, normalize),
   celFunc('cleanPath', [STRING], STRING, (path) => posix.normalize(path)),
-  celFunc('yaml', [STRING], DYN, (text) => fromJson(parseYaml(text, 'the text')[0]?.value ?? null, METER)),
+  celFunc('yaml', [STRING], DYN, (text) => {
+    PAYER.budget?.spend(STEPS.parsing + text.length * STEPS.parsedCharacter);
+    return fromJson(parseYaml(text, 'the text')[0]?.value ?? null, METER);
+  }),
   celFunc('escapeCommas', [STRING], STRING, escapeCommas),
   celFunc('kustomizeImage', [STRING], DYN, (text) => fromJson(imageOf(text), METER)),
   celMethod('textAt', mapType(DYN, DYN), [STRING], STRING, function (path) {
@@ -69,6 +76,7 @@ function valueAt(value: CelValue | undefined, keys: readonly string[]): CelValue
 
 /** Makes a name for an object of any text. */
 function normalize(text: string): string {
+  PAYER.budget?.spend(text.length / 2);
   const name = text
     .toLowerCase()
     .replaceAll(/[^a-z0-9.-]/g, '-')

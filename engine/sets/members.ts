@@ -1,63 +1,196 @@
+import { hash } from 'node:crypto';
+import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
+import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { digestOf, isUnproven, type Proven, type Revision, revisionNameOf } from '../revisions/revision.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { accountOf, type InSet } from '../fleet/members/member.ts';
+import type { OfSet } from '../fleet/state/situation.ts';
+import { leavingIn, type Revision, revisionNameOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
+import { contentAt } from './goBack.ts';
+import { type Deleted, isHeld, isSameContent, type Plan, type SetRecord } from './record.ts';
+import type { Revisions } from './situation.ts';
 
-/** The stored revisions of a set, by version. */
-export type Revisions = ReadonlyMap<string, Revision>;
+// What the Fleet of a set sees: the Releases of the plan as its members, also those that it creates or deletes.
 
-export type Affected = ReadonlyMap<
-  KubeObject,
-  { revision: string | undefined; application: string | undefined; next: Release | undefined }
->;
-
-export function provenBy(fleet: Fleet | undefined, revisions: Revisions): Proven {
-  const { completedVersions = [], currentVersion = '' } = fleet?.status ?? {};
-  return { versions: completedVersions, current: revisions.get(currentVersion) };
+export interface Stored {
+  set: ReleaseSet;
+  record: SetRecord;
+  revisions: Revisions;
 }
 
-/** The revision that the Fleet of a set takes its members to. */
-export function wantedBy({ spec, status }: Fleet): string {
-  return status?.version ?? spec.version ?? '';
+export type Affected = ReadonlyMap<KubeObject, InSet>;
+
+export interface SetView {
+  affected: Affected;
+  /** What the members get. */
+  content: Revision['releases'];
+  ofSet: OfSet;
 }
 
-/**
- * The Releases that take part in the rollout of a revision, each with the version that it has (docs/reference/sets.md, "With a Fleet").
- * A Release that the revision does not change proves nothing about it, unless it runs something that is not proven yet.
- */
-export function affectedBy(wanted: Revision, releases: readonly KubeObject[], proven: Proven): Affected {
-  const has = (release: KubeObject, revision: Revision | undefined): boolean =>
-    digestOf(release) !== undefined &&
-    digestOf(revision?.releases.get(release.metadata.name)) === digestOf(release);
-  const known = releases.filter(({ metadata }) => wanted.releases.has(metadata.name));
+/** @param live the Releases of the set by name. @returns undefined if the revision of the Fleet is not stored */
+export function viewOf(
+  fleet: Fleet,
+  live: ReadonlyMap<string, Release>,
+  { set, record, revisions }: Stored,
+): SetView | undefined {
+  const { version = fleet.spec.version, hold, currentVersion } = fleet.status ?? {};
+  // If the wanted revision is lost, the one that the set has declared since replaces it.
+  const declared = fleet.spec.version === (hold?.declared ?? version) ? undefined : fleet.spec.version;
+  const revision =
+    version === undefined ? NOTHING : (revisions.get(version) ?? revisions.get(declared ?? ''));
+  if (revision === undefined) return undefined;
+  const good = revisions.get(record.good)?.releases ?? NOTHING.releases;
+  const isOfUser = hold !== undefined;
+  const content = isOfUser
+    ? chosen
+        .getOrInsertComputed(record, () => new WeakMap())
+        .getOrInsertComputed(revision, () => contentAt({ revisions, fleet, live }, good, revision))
+    : revision.releases;
+  const planned = isOfUser ? undefined : record.plans.find((one) => one.version === version);
+  const plan =
+    planned ??
+    planOfUser({ version: revision.version, releases: isOfUser ? content : NOTHING.releases }, live);
+  const changes = record.changes.filter((change) => change.plan === version);
+  const isReplaced = !isOfUser && (plan !== record.plans[0] || changes.some(isHeld));
+  const ofSet: OfSet = {
+    stored: [...revisions.keys()],
+    base: plan.base,
+    isGood: plan.isGood,
+    isIdle: !isOfUser && !isReplaced && changes.length === 0,
+    waitsFor:
+      !isOfUser && set.spec.suspend === true
+        ? `the ReleaseSet ${set.metadata.name} is suspended`
+        : isReplaced
+          ? 'its ReleaseSet holds a change of this rollout'
+          : undefined,
+    held: record.changes.filter(isHeld).map(({ name }) => name),
+    applications: () => [
+      ...new Set([...good.values().map(applicationsIn(good)), ...record.changes.map(({ name }) => name)]),
+    ],
+  };
+  const before = { good, version: currentVersion === plan.version ? undefined : currentVersion };
+  const updated = updatedBy(plan, { fleet, live, content, before });
+  return {
+    content,
+    ofSet,
+    affected: new Map([...updated, ...plan.deleted.map((one) => deletedBy(plan, one, { fleet, live }))]),
+  };
+}
+
+const NOTHING: Revision = { version: '', releases: new Map() };
+const chosen = new WeakMap<SetRecord, WeakMap<Revision, Revision['releases']>>();
+
+/** A revision that a user has chosen is for all Releases that lack it. It creates and deletes none. */
+function planOfUser({ version, releases: content }: Revision, live: ReadonlyMap<string, Release>): Plan {
+  const known = [...live].filter(([name]) => content.has(name));
   const affected = known.filter(
-    (release) =>
-      !has(release, wanted) || isUnproven(release, proven) || revisionNameOf(release) === wanted.version,
+    ([name, one]) => !isSameContent(one, content.get(name)) || revisionNameOf(one) === version,
   );
-  const versionOf = (release: KubeObject): string | undefined =>
-    [wanted, proven.current].find((revision) => has(release, revision))?.version ?? revisionNameOf(release);
-  const applicationOf = applicationsIn(wanted.releases);
   // A Fleet without members would never record that its rollout is over.
-  return new Map(
-    (affected.length > 0 ? affected : known).map((release) => {
-      const next = wanted.releases.get(release.metadata.name);
-      return [release, { revision: versionOf(release), application: next && applicationOf(next), next }];
-    }),
-  );
+  const releases = (affected.length > 0 ? affected : known).map(([name]) => name);
+  return { version, changes: 0, isGood: false, releases, created: [], retried: [], deleted: [], canary: [] };
 }
 
-/** The revisions that a Release has, or that the Fleet goes or can return to. */
+interface Surroundings {
+  fleet: Fleet;
+  live: ReadonlyMap<string, Release>;
+}
+
+function updatedBy(
+  plan: Plan,
+  {
+    fleet,
+    live,
+    content,
+    before,
+  }: Surroundings & {
+    content: Revision['releases'];
+    before: { good: Revision['releases']; version: string | undefined };
+  },
+): [KubeObject, InSet][] {
+  const applicationOf = applicationsIn(content);
+  const [created, retried, canary] = [new Set(plan.created), new Set(plan.retried), new Set(plan.canary)];
+  const versionOf = (release: Release, next: Release): string | undefined => {
+    if (isSameContent(release, next)) return plan.version;
+    const name =
+      (isSameContent(release, before.good.get(release.metadata.name)) ? before.version : undefined) ??
+      revisionNameOf(release);
+    return name === plan.version ? undefined : name;
+  };
+  return plan.releases.flatMap((name): [KubeObject, InSet][] => {
+    const [release, next] = [live.get(name), content.get(name)];
+    if (next === undefined || (release === undefined && !created.has(name))) return [];
+    const place = {
+      ...{
+        next,
+        application: applicationOf(next),
+        isFirst: canary.has(accountOf(next, fleet.spec)),
+        isRetried: retried.has(name),
+      },
+      uid: created.has(name) ? uidFor(name) : undefined,
+    };
+    return [
+      release === undefined
+        ? [next, { ...place, standIn: 'Waiting' }]
+        : [release, { ...place, revision: versionOf(release, next) }],
+    ];
+  });
+}
+
+/** The Fleet only marks an orphan, and the set deletes it. The soak of the first wave begins when its orphans are gone. */
+function deletedBy(
+  plan: Plan,
+  { name, change, labels }: Deleted,
+  { fleet, live }: Surroundings,
+): [KubeObject, InSet] {
+  const release = live.get(name);
+  const attempt = release?.metadata.annotations?.[FLEET_ATTEMPT];
+  const metadata = {
+    name,
+    namespace: fleet.metadata.namespace ?? '',
+    labels,
+    annotations: { ...(attempt !== undefined && { [FLEET_ATTEMPT]: attempt }) },
+  };
+  const standIn = { apiVersion: API_VERSION, kind: 'Release', metadata, spec: { source: {} } };
+  const isFirst = plan.canary.includes(accountOf(standIn, fleet.spec));
+  const isGone = release === undefined || release.metadata.deletionTimestamp !== undefined;
+  const isMarked = leavingIn(release) === plan.version;
+  const revision = isGone || isMarked ? plan.version : undefined;
+  return [
+    standIn,
+    {
+      uid: uidFor(name),
+      application: change,
+      isFirst,
+      revision,
+      standIn: isGone || (isMarked && !isFirst) ? 'Done' : 'Waiting',
+    },
+  ];
+}
+
+/** The Fleet knows its members by UID, which a Release lacks before its creation and after its deletion. */
+function uidFor(name: string): string {
+  return hash('sha256', name).slice(0, 32);
+}
+
+/** The revisions that the record names, that a Release has, or that the Fleet goes or can return to. */
 export function versionsInUse(
   fleet: Fleet | undefined,
-  releases: readonly KubeObject[],
+  record: SetRecord | undefined,
+  releases: Iterable<KubeObject>,
 ): (string | undefined)[] {
   const { version, currentVersion, completedVersions = [] } = fleet?.status ?? {};
+  const planned = record?.plans.flatMap((plan) => [plan.version, plan.base]) ?? [];
   return [
-    fleet?.spec.version,
-    version,
     currentVersion,
     ...completedVersions,
-    ...releases.map(revisionNameOf),
+    record?.good,
+    ...planned,
+    fleet?.spec.version,
+    version,
+    ...Array.from(releases, revisionNameOf),
   ];
 }

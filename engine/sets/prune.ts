@@ -8,35 +8,29 @@ import { allowed } from '../fleet/evidence/budget.ts';
 import { asNeighbor } from '../prune/neighbors.ts';
 import { mayGoNow } from '../prune/verdict.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
-import { homeOf, isOtherApplication } from './siblings.ts';
+import { hasClaimed, homeOf, isOtherApplication, siteOf } from './siblings.ts';
+import { nameOf, type Scene } from './situation.ts';
 import { closureAt } from '../time/windows.ts';
 
 const HOUR_MS = 3_600_000;
+/** One is enough to hold a deletion. */
+const MAX_HEIRS = 100;
 
 export interface Pruning {
   /** Their deletion is recorded in the stored status. */
   deletions: Release[];
   status: Pick<ReleaseSetStatus, 'prunes' | 'pruneApproval'>;
-  /** When the oldest deletion stops counting, in milliseconds since the epoch. */
-  requeueAt?: number;
-  /** The Releases that hold deletions back, because they have not begun to apply. */
-  heldBy?: string[];
-  /** Why a window of the Fleet holds them back. */
-  closure?: string;
+  /** The orphans that wait for `set approve-prune`. */
+  unapproved: ReadonlySet<string>;
+  /** For each orphan, the Releases that may take over its objects, and have not said yet whether they do. */
+  heirs: ReadonlyMap<string, readonly string[]>;
+  /** When to decide again, in milliseconds since the epoch. */
+  requeueAt?: number | undefined;
+  /** Why a window of the Fleet holds the deletions back. */
+  closure?: string | undefined;
 }
 
-export interface PruneInput {
-  /** The Releases of the set that are still generated, and those that are not. */
-  members: readonly Release[];
-  orphans: readonly Release[];
-  /** The members that have not said yet which objects they take with the latest revision. */
-  undecided?: readonly Release[];
-  /** No rollout is under way, and no Release is missing. */
-  isSettled: boolean;
-  /** An orphan may only seem to be one, so every deletion needs approval. */
-  isUnsure?: boolean;
-  now: Date;
-}
+type Input = Pick<Scene, 'set' | 'latest' | 'members' | 'orphans' | 'now'>;
 
 const BEHIND_OTHERS: ReadonlySet<string> = new Set([
   'WaitingForClusterWave',
@@ -48,73 +42,124 @@ const BEHIND_OTHERS: ReadonlySet<string> = new Set([
 const reasonOf = ({ status }: Release): string => conditionOf(status?.conditions, 'Ready')?.reason ?? '';
 const idOf = ({ metadata: { uid = '' } }: Release): string => uid.slice(0, 13);
 
-/** The only place that decides to delete a Release of a set (docs/reference/sets.md, "Deleting"). */
-export function decidePrune(
-  { metadata, spec, status = {} }: ReleaseSet,
-  { members, orphans, undecided = [], isSettled, isUnsure = false, now }: PruneInput,
-): Pruning {
-  const prunes = (status.prunes ?? []).filter(({ at }) => now.getTime() - Date.parse(at) < HOUR_MS);
-  const [oldest] = prunes;
-  const kept: Pruning = {
-    deletions: [],
-    status: oldest ? { prunes } : {},
-    ...(oldest && { requeueAt: Date.parse(oldest.at) + HOUR_MS }),
-  };
-  if (spec.prune?.orphaned !== true || !isSettled) return kept;
-  // Those that wait for a Release which needs the deletion would wait for ever. They have said which data they want.
-  const isNeeded = members.some((one) => reasonOf(one) === 'OwnershipConflict');
-  const heldBy = members
-    .filter((one) => !hasTried(one) && !(isNeeded && BEHIND_OTHERS.has(reasonOf(one))))
-    .map((one) => one.metadata.name);
-  if (heldBy.length > 0) return { ...kept, heldBy };
-  const due = orphans.filter((one) => !isProtected(one) && one.metadata.deletionTimestamp === undefined);
-  const closure = due.length === 0 ? undefined : closureAt(spec.fleet?.windows, now.getTime());
-  if (closure !== undefined)
-    return {
-      ...kept,
-      closure: closure.why,
-      requeueAt: Math.min(closure.until ?? Infinity, kept.requeueAt ?? Infinity),
-    };
-  const byHome = Map.groupBy(undecided, (one) => homeOf(one, spec.fleet));
-  const heirs = due.map((orphan) =>
-    byHome.get(homeOf(orphan, spec.fleet))?.find((one) => isOtherApplication(one, orphan)),
+/**
+ * The only place that decides to delete a Release of a set (docs/reference/sets.md, "Deleting").
+ * @param hasTurn whether the rollout, if there is one, has come to an orphan
+ */
+export function decidePrune(input: Input, hasTurn: (orphan: Release) => boolean): Pruning {
+  const { set, orphans, now } = input;
+  const isOn = set.spec.prune?.orphaned === true;
+  const due = orphans.filter(
+    (one) => isOn && !isProtected(one) && one.metadata.deletionTimestamp === undefined,
   );
-  const going = due.filter((orphan, at) => {
-    const silent = [heirs[at] ?? []]
-      .flat()
-      .map((one) => ({ ...asNeighbor(one, orphan), why: 'its turn has not come' }));
-    const situation = {
-      release: { metadata: { name: metadata.name }, spec: {} },
-      manifests: [],
-      limitMs: PRUNE_WAIT_MS,
-      now: now.getTime(),
-    };
-    return (
-      mayGoNow(
-        { group: GROUP, kind: 'Release', namespace: metadata.namespace ?? '', name: orphan.metadata.name },
-        { ...situation, answersFor: () => ({ silent }) },
-      ).is === 'go'
-    );
-  });
-  if (going.length < due.length) kept.heldBy = [...new Set(heirs.flatMap((one) => one?.metadata.name ?? []))];
+  const { recorded, ...limited } = withinLimit(input, due);
+  const heirs = heirsOf(input, due);
+  const closure = due.length === 0 ? undefined : closureAt(set.spec.fleet?.windows, now.getTime());
+  const deletions = due.filter(
+    (one) =>
+      closure === undefined &&
+      recorded.has(idOf(one)) &&
+      hasTurn(one) &&
+      mayGo(input, one, heirs.get(nameOf(one))),
+  );
+  const requeueAt = Math.min(closure?.until ?? Infinity, limited.requeueAt ?? Infinity);
+  return { ...limited, deletions, heirs, closure: closure?.why, requeueAt };
+}
+
+/**
+ * Records the deletions that `prune.max` or an approval allows. They count from then until an hour after the last of them.
+ * @returns `recorded`: the orphans that the stored status has already
+ */
+function withinLimit(
+  { set: { metadata, spec, status = {} }, latest, members, orphans, now }: Input,
+  due: readonly Release[],
+): Pick<Pruning, 'status' | 'unapproved' | 'requeueAt'> & { recorded: ReadonlySet<string> } {
+  const pending = new Set(due.map(idOf));
+  const prunes = (status.prunes ?? []).flatMap(
+    ({ at, uids, isPending = false }): NonNullable<ReleaseSetStatus['prunes']> => {
+      if (isPending && !uids.some((uid) => pending.has(uid))) return [{ at: timestamp(now), uids }];
+      return isPending || now.getTime() - Date.parse(at) < HOUR_MS
+        ? [{ at, uids, ...(isPending && { isPending }) }]
+        : [];
+    },
+  );
   const recorded = new Set(prunes.flatMap(({ uids }) => uids));
-  const deletions = going.filter((one) => recorded.has(idOf(one)));
-  // Those that are held count too, or the first ones of a mass deletion would pass the limit.
-  const uids = due
-    .map(idOf)
-    .filter((uid) => !recorded.has(uid))
-    .sort();
-  if (deletions.length === going.length) return { ...kept, deletions };
+  const requeueAt = Math.min(
+    ...prunes.flatMap(({ at, isPending }) => (isPending === true ? [] : Date.parse(at) + HOUR_MS)),
+  );
+  const kept = {
+    recorded,
+    requeueAt,
+    unapproved: new Set<string>(),
+    status: prunes.length > 0 ? { prunes } : {},
+  };
+  const fresh = due.filter((one) => !recorded.has(idOf(one)));
+  if (fresh.length === 0) return kept;
+  const uids = fresh.map(idOf).sort();
   const all = new Set([...[...members, ...orphans].map(idOf), ...recorded]).size;
-  const most = isUnsure ? 0 : Math.max(1, allowed(spec.prune.max ?? DEFAULTS.maxPruned, all, 'down'));
+  // If a generator cannot read all paths, an orphan may only seem to be one.
+  const most =
+    latest.unread?.[0] === undefined
+      ? Math.max(1, allowed(spec.prune?.max ?? DEFAULTS.maxPruned, all, 'down'))
+      : 0;
   const pruneApproval = createHash('sha256').update(uids.join()).digest('hex').slice(0, 16);
   if (recorded.size + uids.length > most && metadata.annotations?.[APPROVE_PRUNE] !== pruneApproval)
-    return { ...kept, deletions, status: { ...kept.status, pruneApproval } };
+    return { ...kept, unapproved: new Set(fresh.map(nameOf)), status: { ...kept.status, pruneApproval } };
   return {
-    deletions,
-    status: { prunes: [...prunes, { at: timestamp(now), uids }] },
+    ...kept,
     requeueAt: now.getTime(),
+    status: { prunes: [...prunes, { at: timestamp(now), uids, isPending: true }] },
   };
+}
+
+/** An heir is missing or has not begun to apply, or it is another application that has not rendered its latest content. */
+function heirsOf(
+  { set: { spec }, latest, members }: Input,
+  due: readonly Release[],
+): Map<string, readonly string[]> {
+  if (due.length === 0) return new Map();
+  // With a Fleet, later waves are created later, and must not hold the deletions of earlier ones.
+  const placeOf = (release: Release): string => (spec.fleet === undefined ? '' : siteOf(release, spec.fleet));
+  // Those that wait for a Release which needs the deletion would wait for ever. They have said which data they want.
+  const isNeeded = members.some((one) => reasonOf(one) === 'OwnershipConflict');
+  const begun = new Set(
+    members.filter((one) => hasTried(one) || (isNeeded && BEHIND_OTHERS.has(reasonOf(one)))).map(nameOf),
+  );
+  const untried = Map.groupBy(
+    latest.releases.values().filter((one) => !begun.has(nameOf(one))),
+    placeOf,
+  );
+  const undecided = Map.groupBy(
+    members.filter((one) => !hasClaimed(one, latest.releases.get(nameOf(one)))),
+    (one) => homeOf(one, spec.fleet),
+  );
+  return new Map(
+    due.map((orphan) => {
+      const others = (undecided.get(homeOf(orphan, spec.fleet)) ?? [])
+        .values()
+        .filter((one) => isOtherApplication(one, orphan));
+      const heirs = [...(untried.get(placeOf(orphan)) ?? []).slice(0, MAX_HEIRS), ...others.take(MAX_HEIRS)];
+      return [nameOf(orphan), [...new Set(heirs.map(nameOf))]];
+    }),
+  );
+}
+
+function mayGo(
+  { set: { metadata }, latest, now }: Input,
+  orphan: Release,
+  heirs: readonly string[] = [],
+): boolean {
+  const silent = heirs
+    .flatMap((name) => latest.releases.get(name) ?? [])
+    .map((one) => ({ ...asNeighbor(one, orphan), why: 'its turn has not come' }));
+  const key = { group: GROUP, kind: 'Release', namespace: metadata.namespace ?? '', name: nameOf(orphan) };
+  const situation = {
+    release: { metadata: { name: metadata.name }, spec: {} },
+    manifests: [],
+    limitMs: PRUNE_WAIT_MS,
+    now: now.getTime(),
+  };
+  return mayGoNow(key, { ...situation, answersFor: () => ({ silent }) }).is === 'go';
 }
 
 /** Whether the set, and not a user, has deleted a member. */

@@ -16,6 +16,14 @@ export function homeOf({ metadata, spec }: Release, fleet: ReleaseSet['spec']['f
   ]);
 }
 
+/** Releases with the same site may have the same objects, as before and after a folder is renamed. */
+export function siteOf(
+  { metadata, spec }: Release,
+  { accountLabel = FLEET_DEFAULTS.accountLabel }: { accountLabel?: string },
+): string {
+  return metadata.labels?.[accountLabel] ?? JSON.stringify([spec.clusterRef?.name, spec.targetNamespace]);
+}
+
 /** Whether a Release has what its set wants, and has said which objects it takes for that. */
 export function hasClaimed(live: Release | undefined, wanted: Release | undefined): boolean {
   if (live === undefined || digestOf(live) !== digestOf(wanted)) return false;

@@ -1,15 +1,15 @@
-import { SET_REASONS, type SetReason, type ReadyReason } from '../../api/conditions.ts';
+import { SET_REASONS, type SetReason } from '../../api/conditions.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { MAX_NAMED_BY_SET } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
-import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
+import type { ApplicationRow, ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, count } from '../../api/text.ts';
 import { conditionOf, timestamp, withCondition } from '../status/conditions.ts';
-import { standingOf } from '../summary/standing.ts';
 import { withCommits } from './commits.ts';
-import { isOwnFleet, type SetDecision, type SetSituation } from './decide.ts';
+import type { SetDecision } from './decide.ts';
 import { digestOf, revisionNameOf } from '../revisions/revision.ts';
-import { isLeftOut } from './target.ts';
+import { rowsOf } from './rows.ts';
+import { isLeftOut, isOwnFleet, outcomeOf } from './situation.ts';
 
 export type Verdict = readonly [reason: SetReason, message: string];
 type State = 'ready' | 'failed' | 'outdated' | 'missing' | 'progressing';
@@ -36,9 +36,11 @@ export function withVerdict(
 }
 
 /** A set is ready only if each Release that it generates exists, is up to date, and is ready. */
-export function setStatusOf(situation: SetSituation, decision: SetDecision): ReleaseSetStatus {
-  const { set, latest, now } = situation;
-  const { target, members, orphans, pruning } = decision;
+export function setStatusOf(decision: SetDecision): ReleaseSetStatus {
+  const { scene, pruning } = decision;
+  const { set, latest, members, orphans, now } = scene;
+  const applications = rowsOf(decision);
+  const revision = decision.record?.plans[0]?.version ?? decision.generated;
   const byName = new Map(members.map((member) => [member.metadata.name, member]));
   const changing = new Set(decision.releases.map(({ metadata }) => metadata.name));
   const states = Map.groupBy([...latest.releases.keys()].sort(), (name) => {
@@ -55,7 +57,8 @@ export function setStatusOf(situation: SetSituation, decision: SetDecision): Rel
     ...(hasFailed !== undefined && { hasFailed }),
     ...(revisions && { revisions }),
     ...(generated !== undefined && { generated }),
-    revision: target.version,
+    revision,
+    ...(applications.length > 0 && { applications }),
     releases: {
       total: latest.releases.size,
       ready: those('ready').length,
@@ -68,23 +71,26 @@ export function setStatusOf(situation: SetSituation, decision: SetDecision): Rel
     ...(orphaned.length > 0 && { orphaned: orphaned.slice(0, MAX_NAMED_BY_SET) }),
     ...pruning.status,
   };
-  const judged = withVerdict(set, status, verdictOf(situation, decision, { those, notReady, orphaned }), now);
-  const pinned = members.find((one) => one.spec.pin !== undefined && revisionNameOf(one) === generated);
-  return withCommits({ ...situation, pinned: pinned?.metadata.name }, judged);
+  const judged = withVerdict(
+    set,
+    status,
+    verdictOf(decision, { those, notReady, orphaned, applications, revision }),
+    now,
+  );
+  const pinned = members.find(
+    (one) => one.spec.pin !== undefined && [generated, revision].includes(revisionNameOf(one)),
+  );
+  return withCommits({ ...scene, pinned: pinned?.metadata.name }, judged);
 }
 
 function stateOf(live: Release | undefined, wanted: Release | undefined): State {
   if (live === undefined || live.metadata.deletionTimestamp !== undefined) return 'missing';
-  const ready = conditionOf(live.status?.conditions, 'Ready');
-  if (ready === undefined || ready.observedGeneration !== live.metadata.generation) return 'progressing';
-  if (
-    ['Failed', 'RolledBack', 'Degraded'].includes(
-      standingOf(live, { reason: ready.reason as ReadyReason, message: ready.message }).state,
-    )
-  )
-    return 'failed';
-  if (digestOf(live) !== digestOf(wanted) && !isLeftOut(live)) return 'outdated';
-  return ready.status === 'True' ? 'ready' : 'progressing';
+  const outcome = outcomeOf(live);
+  const isSeen =
+    conditionOf(live.status?.conditions, 'Ready')?.observedGeneration === live.metadata.generation;
+  return isSeen && outcome !== 'failed' && digestOf(live) !== digestOf(wanted) && !isLeftOut(live)
+    ? 'outdated'
+    : outcome;
 }
 
 /** A Release that is left out counts as ready with the version that it has. */
@@ -92,80 +98,119 @@ function runsAnother(live: Release, wanted: Release | undefined): boolean {
   return wanted !== undefined && (live.spec.pin !== undefined || digestOf(live) !== digestOf(wanted));
 }
 
-function verdictOf(
-  { set, fleet, latest }: SetSituation,
-  decision: SetDecision,
-  {
-    those,
-    notReady,
-    orphaned,
-  }: { those: (state: State) => string[]; notReady: string[]; orphaned: string[] },
-): Verdict {
-  const { conflicts, pruning, target } = decision;
-  const { name, namespace = '' } = set.metadata;
-  const named = (names: readonly string[]): string =>
-    `${count(names.length, 'Release')} (${firstLines(names, NAMED).join(', ')})`;
+interface Summary {
+  those: (state: State) => string[];
+  notReady: string[];
+  orphaned: string[];
+  applications: readonly ApplicationRow[];
+  revision: string;
+}
+
+function named(names: readonly string[]): string {
+  return `${count(names.length, 'Release')} (${firstLines(names, NAMED).join(', ')})`;
+}
+
+function verdictOf(decision: SetDecision, summary: Summary): Verdict {
+  const { those, notReady, orphaned, applications, revision } = summary;
+  const { conflicts, scene } = decision;
+  const { set, fleet, latest } = scene;
   if (conflicts.length > 0)
     return ['Conflict', [...firstLines(conflicts, NAMED), 'nothing is written or deleted'].join('\n')];
   const own = fleet !== undefined && isOwnFleet(fleet, set) ? fleet : undefined;
-  const stopped = own !== undefined && decision.fleet === undefined ? stoppedText(own) : undefined;
-  const waiting =
-    those('missing').length > 0 && own !== undefined
-      ? `\n${named(those('missing'))} will be created when the last rollout has completed, the Fleet is not held, and their application is proven in its canary`
-      : '';
-  if (stopped !== undefined)
-    return ['RolloutStopped', `${stopped}${waiting}\nkubectl convoy fleet why ${name} -n ${namespace}`];
-  const { heldBy, closure } = pruning;
-  const before = heldBy
-    ? `Convoy begins to apply ${named(heldBy.toSorted())}`
-    : closure && `the windows of the Fleet allow it (${closure})`;
-  const held =
-    before === undefined || orphaned.length === 0
-      ? ''
-      : `\nno longer generated: ${named(orphaned)}, not deleted before ${before}; delete one that is in the way yourself`;
-  const failed =
-    those('failed').length > 0 ? `failed: ${named(those('failed'))}${waiting}${held}` : undefined;
-  const { unread = [] } = latest;
-  const doubt =
-    unread.length === 0
-      ? 'more than spec.prune.max allows to delete'
-      : `perhaps only because a generator cannot read the submodule or broken link ${firstLines(unread, NAMED).join(', ')} (if it has no elements, add it to exclude)`;
-  const approval =
-    pruning.status.pruneApproval &&
-    `no longer generated, and ${doubt}: ${named(orphaned)}\nkubectl convoy set approve-prune ${name} ${pruning.status.pruneApproval} -n ${namespace}`;
+  const approval = approvalText(decision);
+  const notes = [...waitingText(applications), ...heldText(decision, orphaned), ...approval];
+  const says = (...lines: string[]): string => [...lines, ...notes].join('\n');
+  const stopped = stoppedText(decision.fleet === undefined ? own : undefined, applications);
+  if (stopped.length > 0)
+    return [
+      'RolloutStopped',
+      `${says(...stopped)}\nkubectl convoy set why ${set.metadata.name} -n ${set.metadata.namespace ?? ''}`,
+    ];
   // After a rename, the new Releases fail until the old ones are deleted.
-  if (failed !== undefined) return ['ReleasesFailed', [failed, approval ?? []].flat().join('\n')];
-  if (approval !== undefined) return ['WaitingForApproval', approval];
+  if (those('failed').length > 0) return ['ReleasesFailed', says(`failed: ${named(those('failed'))}`)];
+  if (approval.length > 0) return ['WaitingForApproval', approval.join('\n')];
   if (notReady.length > 0)
-    return ['Progressing', `revision ${target.version}: waiting for ${named(notReady)}${waiting}${held}`];
+    return ['Progressing', says(`revision ${revision}: waiting for ${named(notReady)}`)];
   const converged = conditionOf(own?.status?.conditions, 'Converged');
-  const isConverged = converged?.status === 'True' && own?.status?.version === own?.spec.version;
-  if (decision.fleet !== undefined || (own !== undefined && latest.releases.size > 0 && !isConverged))
+  const isConverged = converged?.status === 'True' && own?.status?.version === revision;
+  const isRolling = applications.some(({ state }) => state === 'RollingOut');
+  if (
+    decision.fleet !== undefined ||
+    isRolling ||
+    (set.spec.fleet !== undefined && latest.releases.size > 0 && !isConverged)
+  )
     return [
       'Progressing',
-      `revision ${target.version}: ${converged?.status === 'False' ? converged.message : 'its rollout begins'}`,
+      says(
+        `revision ${revision}: ${converged?.status === 'False' ? converged.message : 'its rollout begins'}`,
+      ),
     ];
-  const left = orphaned.length === 0 ? '' : `; no longer generated: ${named(orphaned)}`;
-  const behind = decision.members
+  const ending = scene.orphans
+    .filter(({ metadata }) => metadata.deletionTimestamp !== undefined)
+    .map(({ metadata }) => metadata.name);
+  if (ending.length > 0) return ['Progressing', says(`waiting for the deletion of ${named(ending.sort())}`)];
+  const left = orphaned.length === 0 || notes.length > 0 ? '' : `; no longer generated: ${named(orphaned)}`;
+  const behind = scene.members
     .filter((member) => runsAnother(member, latest.releases.get(member.metadata.name)))
     .map(({ metadata }) => metadata.name)
     .sort();
   const kept = behind.length === 0 ? '' : `; pinned or held: ${named(behind)}`;
   return [
     'ReleasesReady',
-    `${count(latest.releases.size - behind.length, 'Release')} ready at revision ${target.version}${kept}${held || left}`,
+    says(
+      `${count(latest.releases.size - behind.length, 'Release')} ready at revision ${revision}${kept}${left}`,
+    ),
   ];
 }
 
-/** Why the Fleet does not get on without a decision. */
-function stoppedText({ metadata, spec, status = {} }: Fleet): string | undefined {
-  const ready = conditionOf(status.conditions, 'Ready');
-  const converged = conditionOf(status.conditions, 'Converged');
-  if (status.hold?.declared === spec.version && status.hold !== undefined)
-    return `the Fleet is held at ${status.hold.version}, so revision ${spec.version} is not rolled out: commit a fix or a revert, or try it again with kubectl convoy fleet clear-hold ${metadata.name} -n ${metadata.namespace ?? ''} --reason "…"`;
-  if (status.version === spec.version && (converged?.reason === 'Paused' || converged?.reason === 'Aborted'))
-    return converged.message;
-  return ['AccessDenied', 'MemberConflict', 'UnexpectedError'].includes(ready?.reason ?? '')
-    ? ready?.message
-    : undefined;
+function waitingText(applications: readonly ApplicationRow[]): string[] {
+  const waiting = applications.filter(({ state }) => state === 'Waiting');
+  return firstLines(waiting, NAMED, ({ name, message = '' }) => `${name} waits: ${message}`);
+}
+
+/** What keeps the orphans from being deleted. */
+function heldText({ pruning: { heirs, closure } }: SetDecision, orphaned: readonly string[]): string[] {
+  const names = [...new Set(heirs.values().flatMap((own) => own))].sort();
+  const before =
+    names.length > 0
+      ? `Convoy begins to apply ${named(names)}`
+      : closure && `the windows of the Fleet allow it (${closure})`;
+  return before === undefined
+    ? []
+    : [
+        `no longer generated: ${named(orphaned)}, not deleted before ${before}; delete one that is in the way yourself`,
+      ];
+}
+
+function approvalText({ pruning, scene: { set, latest } }: SetDecision): string[] {
+  const { pruneApproval } = pruning.status;
+  if (pruneApproval === undefined) return [];
+  const { unread = [] } = latest;
+  const doubt =
+    unread.length === 0
+      ? 'more than spec.prune.max allows to delete'
+      : `perhaps only because a generator cannot read the submodule or broken link ${firstLines(unread, NAMED).join(', ')} (if it has no elements, add it to exclude)`;
+  return [
+    `no longer generated, and ${doubt}: ${named([...pruning.unapproved].sort())}`,
+    `kubectl convoy set approve-prune ${set.metadata.name} ${pruneApproval} -n ${set.metadata.namespace ?? ''}`,
+  ];
+}
+
+/** What does not get on without a decision: the held changes, or else the Fleet itself. */
+function stoppedText(fleet: Fleet | undefined, applications: readonly ApplicationRow[]): string[] {
+  const held = applications.filter(({ isHeld }) => isHeld === true);
+  const lineOf = ({ name, state, release, message = '' }: ApplicationRow): string =>
+    `${name} ${state === 'Failed' ? `has failed${release === undefined ? '' : ` in ${release}`}` : 'is stopped'}: ${message}`;
+  if (held.length > 0 || fleet === undefined) return firstLines(held, NAMED, lineOf);
+  const { spec, status = {} } = fleet;
+  const [ready, converged] = [
+    conditionOf(status.conditions, 'Ready'),
+    conditionOf(status.conditions, 'Converged'),
+  ];
+  if ((status.hold?.declared ?? status.version) === spec.version && converged?.reason === 'Paused')
+    return [converged.message];
+  return ready?.status === 'False' &&
+    ['AccessDenied', 'MemberConflict', 'UnexpectedError'].includes(ready.reason)
+    ? [ready.message]
+    : [];
 }

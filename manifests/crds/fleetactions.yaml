@@ -117,6 +117,11 @@ spec:
                   minLength: 1
                   pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
                   maxLength: 128
+                application:
+                  type: string
+                  description: "For Resume and SetVersion in the Fleet of a ReleaseSet: only this application."
+                  minLength: 1
+                  maxLength: 4096
                 wave:
                   type: integer
                   description: The wave, for Approve.

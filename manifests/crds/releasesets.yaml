@@ -282,6 +282,11 @@ spec:
                       description: Its spec, without pin and suspend.
                       x-kubernetes-preserve-unknown-fields: true
                   description: The Release of each combination.
+                application:
+                  type: string
+                  description: "The name of the application of a Release. Default: its folder or chart."
+                  minLength: 1
+                  maxLength: 4096
                 fleet:
                   type: object
                   properties:
@@ -834,7 +839,7 @@ spec:
                       message: must be 1s or longer, for example 10m
                 suspend:
                   type: boolean
-                  description: "If true, the set writes nothing. A rollout of its Fleet continues. Default: false."
+                  description: "If true, the set follows no change, and the rollout of its Fleet waits. Going back still works. Default: false."
                 notifications:
                   type: array
                   items:
@@ -1018,6 +1023,64 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                   description: The generated Releases by state.
+                applications:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - name
+                      - state
+                      - releases
+                      - updated
+                    properties:
+                      name:
+                        type: string
+                        description: Its name. A deletion is called `deletion of NAME`.
+                        maxLength: 4096
+                      state:
+                        type: string
+                        enum:
+                          - Proven
+                          - RollingOut
+                          - Waiting
+                          - Failed
+                          - Stopped
+                        description: The state of its latest content.
+                      releases:
+                        type: integer
+                        description: The number of its Releases.
+                        format: int64
+                        minimum: 0
+                        maximum: 9007199254740991
+                      updated:
+                        type: integer
+                        description: How many of them have that content, or are deleted.
+                        format: int64
+                        minimum: 0
+                        maximum: 9007199254740991
+                      message:
+                        type: string
+                        description: Why it waits, has failed, or is stopped.
+                        maxLength: 1024
+                      release:
+                        type: string
+                        description: The Release in which it has failed.
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        maxLength: 253
+                      isHeld:
+                        type: boolean
+                        description: If true, it stays as it is until it changes, or until a user decides about it.
+                      lastGood:
+                        type: string
+                        description: The revision to which it can go back.
+                        minLength: 1
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
+                        maxLength: 128
+                    description: An application, or the deletion of some of its Releases.
+                  description: Only with a Fleet. At most 50, first those that need attention.
+                  maxItems: 50
+                  x-kubernetes-list-type: atomic
                 notReady:
                   type: array
                   items:
@@ -1057,6 +1120,9 @@ spec:
                         description: When.
                         format: date-time
                         maxLength: 64
+                      isPending:
+                        type: boolean
+                        description: Some of them are not made yet.
                       uids:
                         type: array
                         items:

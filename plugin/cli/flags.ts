@@ -74,6 +74,7 @@ export const FLAGS = {
   for: text('TIME', 'How long, such as 2h; 0 ends it now (required)'),
   since: text('TIME', 'How far to look back (default 1h, or all versions with NAME)'),
   wave: text('NUMBER', 'The wave to approve (default: the current one)'),
+  application: text('NAME', 'In the Fleet of a ReleaseSet: only this application'),
   expedite: toggle('Update all members at once'),
   'skip-canary': toggle('Do not wait for the canary, even if the version is new to the Fleet'),
   'accept-levels': toggle('Accept the present values of all signals as normal'),

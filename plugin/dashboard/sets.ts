@@ -4,7 +4,7 @@ import { storeKey } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import { gridOf, originOf } from '../../client/sets/read.ts';
+import { culpritsOf, gridOf, originOf } from '../../client/sets/read.ts';
 import { printable } from '../../client/text/text.ts';
 import { STATES } from '../../engine/summary/standing.ts';
 import { readyOf } from '../set/pages.ts';
@@ -23,11 +23,12 @@ export function setsOf(sets: readonly ReleaseSet[], releases: readonly Release[]
   return { type: 'sets', sets: sets.map((set) => gridFor(set, ownOf(set))) };
 }
 
-const needOf = (release: Release): number => ORDER.indexOf(standingNow(release).state);
-
 /** Of a large grid, the rows and columns that need most attention are shown. */
 function gridFor(set: ReleaseSet, releases: readonly Release[]): SetGrid {
-  const { rows, columns } = gridOf(releases);
+  const { rows, columns } = gridOf({ set, releases });
+  const culprits = culpritsOf(set);
+  const needOf = (release: Release): number =>
+    culprits.has(release.metadata.name) ? -1 : ORDER.indexOf(standingNow(release).state);
   const neediest = <T>(all: readonly T[], most: number, ownOf: (one: T) => Release[]): T[] => {
     const needs = new Map(all.map((one) => [one, Math.min(...ownOf(one).map(needOf))]));
     const chosen = new Set(all.toSorted((a, b) => (needs.get(a) ?? 0) - (needs.get(b) ?? 0)).slice(0, most));
@@ -48,18 +49,27 @@ function gridFor(set: ReleaseSet, releases: readonly Release[]): SetGrid {
     columns: indexes.map((index) => printable(columns[index] ?? '')),
     rows: shown.map(({ name, cells }) => ({
       name: printable(name),
-      cells: indexes.map((index) => cellOf(cells[index] ?? [])),
+      cells: indexes.map((index) =>
+        cellOf(
+          (cells[index] ?? []).toSorted((a, b) => needOf(a) - needOf(b)),
+          culprits,
+        ),
+      ),
     })),
     more: rows.length - shown.length + columns.length - indexes.length,
   };
 }
 
-function cellOf(releases: readonly Release[]): SetGrid['rows'][number]['cells'][number] {
-  const [worst] = releases.toSorted((a, b) => needOf(a) - needOf(b));
+/** The Release that has stopped a rollout has failed, even if it still waits for its own deadline. */
+function cellOf(
+  releases: readonly Release[],
+  culprits: ReadonlySet<string>,
+): SetGrid['rows'][number]['cells'][number] {
+  const [worst] = releases;
   if (worst === undefined) return null;
   return {
     name: worst.metadata.name,
-    state: standingNow(worst).state,
+    state: culprits.has(worst.metadata.name) ? 'Failed' : standingNow(worst).state,
     version: printable(originOf(worst)),
     count: releases.length,
   };

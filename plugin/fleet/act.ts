@@ -40,11 +40,16 @@ export const fleetSetVersion = command('SetVersion', ({ flags, words: [version, 
 function command(verb: Verb, wishOf: (invocation: Invocation) => Wish = () => ({})): Command {
   return async (invocation) => {
     const { flags, name = '', io } = invocation;
-    const { reason, timeoutMs } = flags;
+    const { reason, application, timeoutMs } = flags;
     const output = outputOf(flags, 'table', 'json', 'yaml');
     if (reason === undefined || reason === '')
       throw usageProblem('--reason is required: it is recorded with your name', 'add --reason "…"');
-    const request = { ...wishOf(invocation), verb, reason };
+    const request = {
+      ...wishOf(invocation),
+      ...(application !== undefined && { application }),
+      verb,
+      reason,
+    };
     const action = await withSession(flags, io.env, (session) =>
       actOnFleet(session, name, request, timeoutMs),
     );

@@ -10,6 +10,7 @@ import { printResult } from '../page/print.ts';
 import { fleetPage } from './statusPage.ts';
 import { fleetTable } from './table.ts';
 import { whyPage } from './whyPage.ts';
+import { joinSections } from '../page/page.ts';
 
 export const fleetGet = getObjects<Fleet>(RESOURCES.Fleet, fleetTable);
 
@@ -31,11 +32,18 @@ export const fleetWhy: Command = async (invocation) => {
   const { flags, name = '', io, paint, width } = invocation;
   const { readCauses } = await import('../../client/fleet/causes.ts');
   const { whyRequest } = await import('../release/why.ts');
-  const state = await withSession(flags, io.env, async (session) => {
+  const page = { now: io.now(), width, paint };
+  const lines = await withSession(flags, io.env, async (session) => {
     const found = await readFleet(session, name);
     const [fleet] = await asShown(session, [found.fleet] as const, warnTo(io));
-    return { ...found, fleet, causes: await readCauses(session, found, whyRequest(invocation)) };
+    const request = whyRequest(invocation);
+    const own = whyPage({ ...found, fleet, causes: await readCauses(session, found, request) }, page);
+    const { releaseSet } = fleet.spec.members;
+    // Once the Fleet has gone on to other changes, only its set knows the held ones.
+    if (releaseSet === undefined || found.rollout?.status?.state === 'Paused') return own;
+    const { heldInSet } = await import('../set/why.ts');
+    return joinSections([own, await heldInSet(session, releaseSet, { request, page })]);
   });
-  io.stdout.write(textOf(whyPage(state, { now: io.now(), width, paint })));
+  io.stdout.write(textOf(lines));
   return 0;
 };

@@ -73,8 +73,10 @@ export function verbText({
   acceptLevels,
   mayBypass,
   wave,
+  application,
 }: FleetAction['spec']): string {
   const options = [
+    application ?? false,
     expedite === true && 'expedited',
     skipCanary === true && 'canary skipped',
     acceptLevels === true && 'levels accepted',

@@ -57,11 +57,14 @@ export function whyPage(state: FleetState & { causes: Causes }, page: Page): str
       ...headline(
         page,
         subject,
-        ` waits for nothing: ${rollout.metadata.name} is ${phase ?? 'not started'}`,
+        phase === 'Aborted'
+          ? ` is stopped: ${rollout.metadata.name} is Aborted, and its members keep what they have`
+          : ` waits for nothing: ${rollout.metadata.name} is ${phase ?? 'not started'}`,
         phase === 'Completed' && behind === '' ? 'good' : 'warn',
       ),
       ...(behind === '' ? [] : field(page, 'Left behind', behind)),
       ...leftOut,
+      ...commands(state, rollout, page),
     ];
   return [
     ...verdict(subject, rollout.status, page),
@@ -145,11 +148,19 @@ export function nextText({ spec, status = {} }: FleetRollout): string {
 }
 
 function commands({ fleet }: FleetState, rollout: FleetRollout, page: Page): string[] {
-  if (rollout.status?.state !== 'Paused') return [];
   const { name, namespace = '' } = fleet.metadata;
   const { currentVersion } = fleet.status ?? {};
   const command = (verb: string): string => `kubectl convoy fleet ${verb} -n ${namespace} --reason "…"`;
   const wide = { ...page, width: Infinity };
+  const back =
+    currentVersion === undefined || currentVersion === rollout.spec.version
+      ? []
+      : field(
+          wide,
+          rollout.spec.completedBefore ? 'Give up' : 'Go back',
+          command(`set-version ${name} ${currentVersion} --expedite`),
+        );
+  if (rollout.status?.state !== 'Paused') return rollout.status?.state === 'Aborted' ? back : [];
   return [
     ...field(
       wide,
@@ -157,12 +168,6 @@ function commands({ fleet }: FleetState, rollout: FleetRollout, page: Page): str
       command(`resume ${name}`),
     ),
     ...(rollout.spec.completedBefore ? field(wide, 'Update all', command(`expedite ${name}`)) : []),
-    ...(currentVersion === undefined || currentVersion === rollout.spec.version
-      ? []
-      : field(
-          wide,
-          rollout.spec.completedBefore ? 'Give up' : 'Go back',
-          command(`set-version ${name} ${currentVersion} --expedite`),
-        )),
+    ...back,
   ];
 }

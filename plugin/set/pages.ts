@@ -1,8 +1,8 @@
 import type { Release } from '../../api/release.ts';
-import type { ReleaseSet } from '../../api/set.ts';
-import { firstLines, count } from '../../api/text.ts';
+import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
+import { count } from '../../api/text.ts';
 import type { SetPlan } from '../../client/sets/plan.ts';
-import { type Grid, gridOf, type SetState, originOf } from '../../client/sets/read.ts';
+import { culpritsOf, type Grid, gridOf, type SetState, originOf } from '../../client/sets/read.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
@@ -11,7 +11,6 @@ import { type Cell, type Column, table, listTable } from '../page/table.ts';
 
 /** More columns than this do not fit a terminal. */
 const MAX_COLUMNS = 8;
-const NAMED = 20;
 
 export function readyOf({ metadata, status }: ReleaseSet): {
   isReady: boolean;
@@ -46,7 +45,8 @@ export const setTable = listTable<ReleaseSet>((wide, now) => {
   return [...columns, ...(wide ? [message] : [])];
 });
 
-function verdict(set: ReleaseSet, page: Page): string[] {
+/** @param verb the command that shows it, which it does not recommend again */
+export function verdict(set: ReleaseSet, page: Page, verb: 'status' | 'why'): string[] {
   const { name, namespace = '' } = set.metadata;
   const { isReady, reason, message } = readyOf(set);
   return [
@@ -56,16 +56,34 @@ function verdict(set: ReleaseSet, page: Page): string[] {
       `: ${isReady ? 'ready' : 'not ready'} (${reason})`,
       isReady ? 'good' : 'warn',
     ),
-    ...paragraph(page, message),
+    ...paragraph(
+      page,
+      message
+        .split('\n')
+        .filter((line) => !line.startsWith(`kubectl convoy set ${verb} `))
+        .join('\n'),
+    ),
   ];
 }
+
+const TONES = { Proven: 'good', RollingOut: 'warn', Waiting: 'warn', Failed: 'bad', Stopped: 'bad' } as const;
+
+const APPLICATIONS: Column<ApplicationRow>[] = [
+  { header: 'APPLICATION', cell: ({ name }) => name, shrinkTo: 20 },
+  { header: 'STATE', cell: ({ state }) => ({ text: state, tone: TONES[state] }) },
+  { header: 'UPDATED', cell: ({ updated, releases }) => `${updated}/${releases}` },
+  { header: 'MESSAGE', cell: ({ message = '' }) => message, shrinkTo: 20 },
+];
 
 /** The page of `set status`: its state, and each Release in a grid of the first two generators. */
 export function setPage({ set, releases }: SetState, page: Page): string[] {
   const { name, namespace = '' } = set.metadata;
-  const { revision = '-', orphaned } = set.status ?? {};
-  const { columns, rows } = gridOf(releases);
+  const { revision = '-', orphaned, applications = [] } = set.status ?? {};
+  const { columns, rows } = gridOf({ set, releases });
+  const culprits = culpritsOf(set);
   const cellOf = (own: readonly Release[]): Cell | string => {
+    const culprit = own.find(({ metadata }) => culprits.has(metadata.name));
+    if (culprit !== undefined) return { text: `FAILED ${originOf(culprit)}`, tone: 'bad' };
     const worst = own.find((one) => readinessOf(one).status !== 'True') ?? own[0];
     if (worst === undefined) return '-';
     const { reason, tone } = readinessOf(worst);
@@ -80,7 +98,7 @@ export function setPage({ set, releases }: SetState, page: Page): string[] {
           shrinkTo: 10,
         }));
   return joinSections([
-    verdict(set, page),
+    verdict(set, page, 'status'),
     [
       ...field(page, 'Revision', revision),
       ...field(
@@ -93,6 +111,7 @@ export function setPage({ set, releases }: SetState, page: Page): string[] {
       ...field(page, 'Orphaned', orphaned?.join(', ')),
       ...field(page, 'Deleting', 'deleting the set leaves its Releases'),
     ],
+    applications.length === 0 ? [] : table(APPLICATIONS, applications, page),
     rows.length === 0
       ? []
       : table(
@@ -100,28 +119,6 @@ export function setPage({ set, releases }: SetState, page: Page): string[] {
           rows,
           page,
         ),
-  ]);
-}
-
-/** The page of `set why`: what the set waits for, and what each Release that is not ready says. */
-export function setWhyPage({ set, releases }: SetState, page: Page): string[] {
-  const { namespace = '' } = set.metadata;
-  const waiting = releases.filter((one) => readinessOf(one).status !== 'True');
-  const lines = firstLines(
-    waiting,
-    NAMED,
-    (one) => `${one.metadata.name}: ${readinessOf(one).reason}: ${readinessOf(one).summary}`,
-  );
-  const next = waiting
-    .slice(0, 1)
-    .map(({ metadata }) => `kubectl convoy release why ${metadata.name} -n ${namespace}`);
-  return joinSections([
-    verdict(set, page),
-    section(
-      page,
-      'Not ready',
-      [...lines, ...next].flatMap((line) => paragraph(page, line)),
-    ),
   ]);
 }
 
@@ -135,13 +132,20 @@ export function setPlanPage(
       heading,
       all.flatMap((name) => paragraph(page, name)),
     );
+  const inWaves = new Set(waves.flatMap((wave) => wave.created));
   return joinSections([
     names('Conflicts, with which nothing is written', conflicts),
-    names('Created', created),
+    names(
+      'Created',
+      created.filter((name) => !inWaves.has(name)),
+    ),
     ...(waves.length === 0
-      ? [names('Changed', changed)]
-      : waves.map((wave) => names(`Changed in wave ${wave.number} (${wave.name})`, wave.releases))),
-    names('Deleted afterwards, within spec.prune.max', pruned),
+      ? [names('Changed', changed), names('Deleted afterwards, within spec.prune.max', pruned)]
+      : waves.flatMap(({ number, name, ...wave }) => [
+          names(`Created in wave ${number} (${name})`, wave.created),
+          names(`Changed in wave ${number} (${name})`, wave.releases),
+          names(`Deleted in wave ${number} (${name}), within spec.prune.max`, wave.pruned),
+        ])),
     names('No longer generated, and left', left),
     [
       `${created.length} to create, ${changed.length} to change, ${pruned.length} to delete; ${count(unchanged, 'Release')} unchanged`,

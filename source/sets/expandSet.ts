@@ -8,8 +8,8 @@ import { reviewSchema } from '../../engine/admission/review.ts';
 import { selects } from '../../engine/mutations/target.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { expand, type Generated, type Query } from '../../engine/sets/expand.ts';
-import type { Latest } from '../../engine/sets/target.ts';
-import { ExpansionError } from '../../engine/sets/template.ts';
+import type { Latest } from '../../engine/sets/situation.ts';
+import { ExpansionError } from '../../engine/sets/errors.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import { fetchAlone, type Fetcher } from '../pipeline/fetch.ts';
 import { sourceText } from '../read/kinds.ts';
@@ -17,6 +17,7 @@ import { secretOf } from '../read/secretOf.ts';
 import { imageRemote } from '../remote/oci.ts';
 import type { AnswerTo, Elements, Question } from '../survey/survey.ts';
 import { pinned } from './pin.ts';
+import { Redaction } from '../../engine/source/redaction.ts';
 
 /** What differs between the controller and the plugin. All of it reads as the set. */
 export interface SetReader extends Pick<Fetcher, 'client' | 'download' | 'search'> {
@@ -30,15 +31,28 @@ export async function expandSet(set: ReleaseSet, reader: SetReader): Promise<Lat
   const fetch = fetcherOf(set, reader);
   const origin = `generation${set.metadata.generation ?? 1}`;
   let commit: string | undefined;
-  const { generated, unread } = await generate(set, reader, async (source) => {
+  const noting: Fetch = async (source) => {
     const fetched = await fetch(source);
     if (source.git !== undefined) commit ??= /[\da-f]{40,64}$/.exec(fetched.revision)?.[0];
     return fetched;
-  });
-  const latest = await pinned(generated, { fetch, survey: reader.survey, origin }).catch(
-    failedIn('spec.template.spec.source'),
-  );
-  return { ...latest, commit, unread };
+  };
+  try {
+    const { generated, unread, secrets } = await generate(set, reader, noting);
+    const latest = await pinned(generated, { fetch, survey: reader.survey, origin })
+      .catch(failedIn('spec.template.spec.source'))
+      .catch(hiding(secrets));
+    return { ...latest, commit, unread, secrets };
+  } catch (error) {
+    if (error instanceof ExpansionError) error.commit = commit;
+    throw error;
+  }
+}
+
+interface Made {
+  generated: Generated[];
+  unread: string[];
+  /** What generators have read from Secrets. */
+  secrets: string[];
 }
 
 /** The Releases of a set as its template gives them. Throws like expandSet. */
@@ -46,7 +60,31 @@ export async function generate(
   set: ReleaseSet,
   reader: SetReader,
   fetch = fetcherOf(set, reader),
-): Promise<{ generated: Generated[]; unread: string[] }> {
+): Promise<Made> {
+  const secrets: string[] = [];
+  return await runGenerators({ set, reader, fetch, secrets }).catch(hiding(secrets));
+}
+
+function hiding(secrets: readonly string[]): (error: unknown) => never {
+  return (error) => {
+    if (error instanceof ExpansionError) error.message = new Redaction(secrets).apply(error.message);
+    throw error;
+  };
+}
+
+function leavesOf(value: unknown): string[] {
+  if (typeof value === 'string' || typeof value === 'number') return [String(value)];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(leavesOf) : [];
+}
+
+interface Reading extends Pick<Made, 'secrets'> {
+  set: ReleaseSet;
+  reader: SetReader;
+  fetch: Fetch;
+}
+
+async function runGenerators(reading: Reading): Promise<Made> {
+  const { set, reader, secrets } = reading;
   const answers = new Map<string, Elements>();
   const steps = expand(set);
   let step = steps.next([]);
@@ -58,9 +96,7 @@ export async function generate(
     else if (!answers.has(key))
       answers.set(
         key,
-        await elementsOf(query, { set, reader, fetch }).catch(
-          failedIn(`spec.generators: ${Object.keys(query).join()}`),
-        ),
+        await elementsOf(query, reading).catch(failedIn(`spec.generators: ${Object.keys(query).join()}`)),
       );
     step = steps.next(answers.get(key)?.elements ?? []);
   }
@@ -73,6 +109,7 @@ export async function generate(
   }
   return {
     generated: step.value,
+    secrets,
     unread: [...new Set(answers.values().flatMap(({ unread = [] }) => unread))],
   };
 }
@@ -108,7 +145,7 @@ function failedIn(
 
 async function elementsOf(
   { clusters, folders, files, image }: Query,
-  { set, reader, fetch }: { set: ReleaseSet; reader: SetReader; fetch: Fetch },
+  { set, reader, fetch, secrets }: Reading,
 ): Promise<Elements> {
   if (clusters !== undefined) {
     const elements = (await reader.clusters())
@@ -130,7 +167,13 @@ async function elementsOf(
   }
   const { source, ...patterns } = folders ?? files ?? { source: {}, include: [] };
   const content = await fetch(await checked(source));
-  return await reader.survey(content, folders === undefined ? { files: patterns } : { folders: patterns });
+  const found = await reader.survey(
+    content,
+    folders === undefined ? { files: patterns } : { folders: patterns },
+  );
+  if ('secret' in source)
+    for (const value of leavesOf(found.elements.map(({ data }) => data))) secrets.push(value);
+  return found;
 }
 
 /** Its expressions have kept the API server from checking it. */

@@ -2,7 +2,7 @@ import type { Release, Source } from '../../api/release.ts';
 import { omit } from '../../engine/objects/value.ts';
 import type { Generated } from '../../engine/sets/expand.ts';
 import { withDigest } from '../../engine/revisions/revision.ts';
-import type { Latest } from '../../engine/sets/target.ts';
+import type { Latest } from '../../engine/sets/situation.ts';
 import type { Fetched } from '../../engine/source/fetched.ts';
 import type { Reads } from '../survey/reads.ts';
 

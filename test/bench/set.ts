@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { setTimeout as elapse } from 'node:timers/promises';
 import { API_VERSION, RESOURCES } from '../../api/group.ts';
 import type { ReleaseSet } from '../../api/set.ts';
@@ -10,8 +11,9 @@ import { configMapYaml } from '../support/releases.ts';
 import { type BenchCluster, onBenchCluster } from './benchCluster.ts';
 import { requestsBetween, untilIdle } from './manyReleases.ts';
 import { bench, median, report, rounded } from './measure.ts';
+import { COSTLY, TOO_LARGE } from '../support/largeSets.ts';
 
-const BARS = { fewMs: 1_000, growth: 11, peakMiB: 300, requests: 0 };
+const BARS = { fewMs: 1_000, growth: 11, peakMiB: 300, requests: 0, largestMs: 5_000, largestMiB: 512 };
 const APPS = 20;
 const ROUNDS = 5;
 const REST_SECONDS = Number(process.env['BENCH_SECONDS'] ?? 20);
@@ -51,6 +53,7 @@ const SET: ReleaseSet = {
 
 /** Expands sets of 1,000 and 10,000 Releases in this process, and counts the requests of a set at rest. */
 await bench(async () => {
+  const { largestMs, largestMiB } = largest();
   const [fewMs, manyMs] = [await expansionMs(1_000), await expansionMs(10_000)];
   const peakMiB = rounded(process.resourceUsage().maxRSS / 1024, 0);
   const requests = await onBenchCluster((line) => void process.stderr.write(`${line}\n`), requestsAtRest);
@@ -60,10 +63,35 @@ await bench(async () => {
       fewMs <= BARS.fewMs &&
       manyMs <= BARS.growth * fewMs &&
       peakMiB <= BARS.peakMiB &&
+      largestMs <= BARS.largestMs &&
+      largestMiB <= BARS.largestMiB &&
       requests === BARS.requests,
-    details: { bars: BARS, manyMs, growth: rounded(manyMs / fewMs, 1), peakMiB, requests },
+    details: {
+      bars: BARS,
+      manyMs,
+      growth: rounded(manyMs / fewMs, 1),
+      peakMiB,
+      requests,
+      largestMs,
+      largestMiB,
+    },
   });
 });
+
+/** The most that one of the largest sets costs. */
+function largest(): { largestMs: number; largestMiB: number } {
+  const costs = Object.keys({ ...TOO_LARGE, ...COSTLY }).map((name) => {
+    const line = execFileSync(process.execPath, [`${import.meta.dirname}/largeSet.ts`, name], {
+      encoding: 'utf8',
+    });
+    process.stderr.write(line);
+    return JSON.parse(line) as { ms: number; peakMiB: number };
+  });
+  return {
+    largestMs: Math.max(...costs.map(({ ms }) => ms)),
+    largestMiB: Math.max(...costs.map(({ peakMiB }) => peakMiB)),
+  };
+}
 
 /** From the fetched repository to the decision: expressions, validation, digests and the revision. */
 async function expansionMs(releases: number): Promise<number> {
@@ -93,8 +121,8 @@ async function expansionMs(releases: number): Promise<number> {
       revisions: new Map(),
       now: new Date(),
     });
-    if (decision.releases.length !== releases)
-      throw new Error(`the set has ${decision.releases.length} Releases`);
+    if (latest.releases.size !== releases || decision.releases.length === 0)
+      throw new Error(`the set has ${latest.releases.size} Releases`);
     rounds.push(performance.now() - started);
   }
   return rounded(median(rounds), 0);

@@ -9,7 +9,7 @@ import type { ReleaseSet } from '../../../api/set.ts';
 import { RenderError } from '../../../engine/objects/errors.ts';
 import { isRelease, isSet } from '../../../engine/plan/deletion.ts';
 import { type Maker, sharesRepository, sourcesOf } from '../../../engine/prune/neighbors.ts';
-import { ExpansionError } from '../../../engine/sets/template.ts';
+import { ExpansionError } from '../../../engine/sets/errors.ts';
 import { asType } from '../../../engine/source/contentType.ts';
 import type { Fetched } from '../../../engine/source/fetched.ts';
 import { followedBy, hasAddress } from '../../../engine/source/place.ts';

@@ -54,7 +54,7 @@ export function candidatesOf(live: readonly LiveUpdate[], rollout: FleetRollout)
   });
 }
 
-/** A member of a set that waits for the version, and for whose application none of the witnesses stands. */
+/** A member of a set for whose application none of the witnesses stands. */
 export function firstUnwitnessed(
   live: readonly LiveUpdate[],
   witnesses: readonly LiveUpdate[],
@@ -62,8 +62,8 @@ export function firstUnwitnessed(
 ): LiveUpdate | undefined {
   const proven = new Set(witnesses.map(({ member }) => member.application));
   return live.find(
-    ({ member: { application, version } }) =>
-      application !== undefined && !proven.has(application) && version !== spec.version,
+    ({ member: { application, version, isEmpty } }) =>
+      application !== undefined && !proven.has(application) && (version !== spec.version || !isEmpty),
   );
 }
 

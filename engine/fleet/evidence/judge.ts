@@ -36,6 +36,7 @@ export interface Measured extends Gating {
 /** Judges one member by every signal that it has. */
 export function judge(member: Member, measured: Measured): Verdict {
   const { signals, baseline = {}, before, counted = {}, drift = {} } = measured;
+  if (member.inSet?.standIn !== undefined) return PASSING;
   if (!isMeasured(member, measured)) return { is: 'unmeasured' };
   for (const signal of signals) {
     const { name } = signal;
@@ -66,6 +67,7 @@ export function judge(member: Member, measured: Measured): Verdict {
 /** True if the state of the member is known. One without Ready pods is measured: it is not ready. */
 export function isMeasured(member: Member, { signals, freshFromMs }: Gating): boolean {
   const { reports, sample, isHealthy } = member;
+  if (member.inSet?.standIn !== undefined) return true;
   if (reports && !isFresh(sample, freshFromMs)) return false;
   const needsHealth = signals.some(({ name, isOwn }) => name === 'healthy' && isOwn !== true);
   if (needsHealth) return isHealthy !== undefined;

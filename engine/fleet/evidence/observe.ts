@@ -3,7 +3,15 @@ import { beforeUpdate } from './baseline.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
 import { runs } from '../members/member.ts';
 import { isLongDegraded, isLongTroubled, type Memory } from './memory.ts';
-import { attemptId, isCarried, isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+import {
+  attemptId,
+  isCarried,
+  isDue,
+  isLive,
+  needsNoWrite,
+  type LiveUpdate,
+  type Update,
+} from '../members/updates.ts';
 
 export interface Attempt {
   rollout: string;
@@ -70,7 +78,8 @@ function observed(
   const failed = { ...record, state: 'Failed' as const, attempt: number };
   const isLate = record.state === 'Scheduled' && sinceMs(clock, record.clock) >= memberDeadlineMs;
   const isReached = member.attempt === attemptId(rollout, record.attempt ?? 0);
-  if (record.state === 'Scheduled' && !(isReached && member.isTaken)) return isLate ? failed : record;
+  if (record.state === 'Scheduled' && !(isReached ? member.isTaken : needsNoWrite(member, record, target)))
+    return isLate ? failed : record;
   if (hasFailed) return record.state === 'Failed' ? record : failed;
   if (record.state !== 'Converged' && runs(member, target) && record.mustRecover !== true)
     return { ...record, state: 'Converged' };

@@ -247,7 +247,11 @@ export function ranItBefore(
   { rollout, completed, gating, memory }: Schedule,
 ): FleetWaveMember | undefined {
   const { version, completedBefore } = rollout.spec;
-  const isNew = record.state === 'Waiting' && record.attempt === undefined && record.mustRecover !== true;
+  const isNew =
+    record.state === 'Waiting' &&
+    record.attempt === undefined &&
+    record.mustRecover !== true &&
+    member.inSet?.isRetried !== true;
   if (
     !isNew ||
     !runs(member, version) ||

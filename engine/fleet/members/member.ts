@@ -30,6 +30,8 @@ export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'
   account: string;
   /** Among the members of a set, only one of the same application proves a change. */
   application: string | undefined;
+  /** Only for a member of a set. */
+  inSet?: Pick<InSet, 'standIn' | 'isFirst' | 'isRetried'> | undefined;
   region: string | undefined;
   usage: number;
   labels: Readonly<Record<string, string>>;
@@ -48,18 +50,30 @@ export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'
 }
 
 /** What the object itself does not say. */
-export interface Circumstances extends Pick<Member, 'isReachable' | 'sample' | 'values' | 'idle'> {
+export interface Circumstances extends InSet, Pick<Member, 'isReachable' | 'sample' | 'values' | 'idle'> {
   /** Why `skipWhen` or its Cluster leaves it out. */
   skippedBy: string | undefined;
   /** Whether `failedWhen` is true. */
   hasFailed: boolean;
   /** Its health, if a health rule matches it. */
   byRule?: Assessment | undefined;
-  /** The revision that a member of a ReleaseSet has. */
+}
+
+/** What its ReleaseSet says about a member. */
+export interface InSet {
+  /** The revision that it has. */
   revision?: string | undefined;
   application?: string | undefined;
   /** What the revision makes of it. Its labels decide about the wave, since they change in the same write. */
   next?: Release | undefined;
+  /** For one that the rollout creates or deletes. */
+  uid?: string | undefined;
+  /** The object only stands for a creation or a deletion, and this says how far that is. */
+  standIn?: 'Waiting' | 'Done';
+  /** Its account is in the first wave. */
+  isFirst?: boolean;
+  /** It is synced again although it has the revision. */
+  isRetried?: boolean;
 }
 
 /** Reading thousands of objects at each tick takes long, and few of them change in between. */
@@ -69,7 +83,7 @@ const read = new WeakMap<KubeObject, { spec: FleetSpec; now: Circumstances; memb
 export function memberOf(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
   const known = read.get(object);
   if (known?.spec === spec && isAsBefore(known.now, now)) return known.member;
-  const member = readMember(object, spec, now);
+  const member = now.standIn === undefined ? readMember(object, spec, now) : readStandIn(object, spec, now);
   read.set(object, { spec, now, member });
   return member;
 }
@@ -82,12 +96,35 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
     before.revision === now.revision &&
     before.application === now.application &&
     before.next === now.next &&
+    before.uid === now.uid &&
+    before.isFirst === now.isFirst &&
+    before.isRetried === now.isRetried &&
     before.isReachable === now.isReachable &&
     before.sample?.report === now.sample?.report &&
     before.sample?.seenMs === now.sample?.seenMs &&
     before.values === now.values &&
     before.idle === now.idle
   );
+}
+
+/** What does not exist has no fault, so a creation is judged like the update of a healthy member. */
+function readStandIn(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
+  const isDone = now.standIn === 'Done';
+  return {
+    ...readMember(object, spec, now),
+    ...{
+      running: isDone ? now.revision : undefined,
+      isHealthy: true,
+      isTaken: true,
+      reports: false,
+      failure: undefined,
+    },
+    ...{
+      values: {},
+      idle: new Set<string>(),
+      detail: isDone || now.next !== undefined ? '' : 'its set has not deleted it yet',
+    },
+  };
 }
 
 function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
@@ -123,8 +160,9 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     key,
     namespace,
     name,
-    uid,
-    // A set creates its Releases with a proven revision, so none needs one as a new member.
+    uid: now.uid ?? uid,
+    inSet: members.releaseSet === undefined ? undefined : now,
+    // The Releases of a set are created with their content, so none needs one as a new member.
     createdMs: members.releaseSet === undefined ? Date.parse(creationTimestamp) : 0,
     account,
     application: now.application,

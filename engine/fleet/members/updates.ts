@@ -105,3 +105,17 @@ export function attemptId(rollout: string, attempt: number): string {
 export function isDue({ state, attempt = 0 }: FleetWaveMember, current: number): boolean {
   return state === 'Waiting' || (state !== 'Converged' && attempt < current);
 }
+
+/** Whether a member of a set is not written, since it has the content: a sync would restart its hooks. A resume repeats one that has failed. */
+export function needsNoWrite(
+  { inSet, version, failure }: Member,
+  { attempt = 1 }: FleetWaveMember,
+  target: string,
+): boolean {
+  return (
+    inSet !== undefined &&
+    inSet.isRetried !== true &&
+    version === target &&
+    (attempt === 1 || failure === undefined)
+  );
+}

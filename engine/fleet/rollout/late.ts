@@ -53,17 +53,19 @@ export function lateMembers(look: Look): FleetRolloutStatus['late'] {
   const { live, schedule } = look;
   const isLate = (update: LiveUpdate): boolean => {
     const { record, member } = update;
-    if (record.state !== 'Waiting') return record.state !== 'Converged';
+    if (record.state !== 'Waiting') return record.state !== 'Converged' || !member.isReachable;
     return (
       isCandidate(update, schedule) &&
-      (isUnwell(schedule.memory, member) || !isMeasured(member, schedule.gating))
+      (!member.isReachable || isUnwell(schedule.memory, member) || !isMeasured(member, schedule.gating))
     );
   };
   const late = live.filter(isLate).slice(0, MAX_LATE);
   if (late.length === 0) return undefined;
   return late.map((update) => {
     const { key, region, failure, detail } = update.member;
-    const said = (failure?.message ?? detail).slice(0, 200);
+    // Until it has taken the update, what a healthy member says is about the version before.
+    const isOld = !update.member.isTaken && update.record.state === 'Scheduled';
+    const said = (failure?.message ?? (isOld ? '' : detail)).slice(0, 200);
     return {
       member: key,
       ...(region !== undefined && { region }),

@@ -33,7 +33,7 @@ export function soak(look: Look): Step {
     const alike = candidates.filter(({ member }) => member.application === waiting.application);
     if (alike.length > 0) return withoutWitness(look, alike);
     const why = `no member of wave ${look.schedule.wave} has the application of ${waiting.key}, so nothing proves its change`;
-    return { status: paused(look, inconclusive(why)) };
+    return { status: paused(look, { ...inconclusive(why), member: waiting.key }) };
   }
   // The same member has to hold from the first moment to the last.
   const witnesses = present?.filter(({ record }) => canary?.witnesses?.includes(record.uid) === true);

@@ -86,15 +86,11 @@ export function planNext({ fleet, rollouts, members }: Planning): PlannedWave[] 
 function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => boolean {
   const { version, completedVersions = [] } = fleet.status ?? {};
   const last = lastRecorded(rollouts);
+  // A set has chosen the changes of its revision for this first wave.
+  const isFirst = ({ inSet }: Member): boolean => inSet?.isFirst === true;
+  if (members.some(isFirst)) return (account) => account.members.some(isFirst);
   if (version !== undefined && version !== last?.spec.version && completedVersions.includes(version))
     return (account) => account.members.some((member) => member.version !== version);
-  // In a set, a failed canary stays the canary. The set has chosen its revision for this order.
-  if (fleet.spec.members.releaseSet !== undefined)
-    return (account) =>
-      account.members.some(
-        ({ attempt, skippedBy, version: its = '' }) =>
-          attempt !== undefined && skippedBy === undefined && !completedVersions.includes(its),
-      );
   if (last?.status?.state !== 'Superseded') return () => false;
   // The plan must be the same once its own rollout exists.
   const begun = rollouts.flatMap(({ spec, status }) => (status?.state === undefined ? [] : spec.version));
@@ -127,7 +123,7 @@ function isPlanned({ metadata, spec }: FleetWave, planned: readonly FleetWave[])
 }
 
 function started(
-  { fleet, members, now, waves, actions }: Situation,
+  { fleet, members, now, waves, actions, ofSet }: Situation,
   rollout: FleetRollout,
   inherited: FleetRolloutStatus,
 ): FleetRolloutStatus {
@@ -137,8 +133,9 @@ function started(
   const updates = updatesOf(rollout, waves, members);
   const isDone =
     completedBefore &&
-    !updates.some(({ record }) => record.mustRecover === true || isCarried(record)) &&
-    members.every((member) => runs(member, version) && (member.isEmpty || isWell(member)));
+    (ofSet?.isIdle === true ||
+      (!updates.some(({ record }) => record.mustRecover === true || isCarried(record)) &&
+        members.every((member) => runs(member, version) && (member.isEmpty || isWell(member)))));
   const { skipCanary, expedite, mayBypass } =
     actions.find(({ metadata }) => metadata.name === lastAction)?.spec ?? {};
   const none = { failed: 0, exempt: 0, failing: 0 };

@@ -50,7 +50,8 @@ function approvalOf(situation: Situation, rollout: FleetRollout, wave: number): 
   return { for: 'Approval', message: `wave ${first} needs an approval: ${command}` };
 }
 
-export function windowOf({ fleet, now }: Situation, { status }: FleetRollout): Hold | undefined {
+export function windowOf({ fleet, now, ofSet }: Situation, { status }: FleetRollout): Hold | undefined {
+  if (ofSet?.waitsFor !== undefined) return { for: 'Window', message: ofSet.waitsFor };
   const closure = status?.bypassesWindows === true ? undefined : closureAt(fleet.spec.windows, now.getTime());
   if (closure === undefined) return undefined;
   const { why, until } = closure;

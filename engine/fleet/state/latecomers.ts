@@ -15,7 +15,8 @@ import { accountsOf, type PlannedWave } from '../members/waves.ts';
 export function recordJoin(situation: Situation): Write[] | undefined {
   const { fleet, members, actions, updateOf, now } = situation;
   const rollout = currentRollout(situation);
-  if (rollout?.status?.state !== 'Completed') return undefined;
+  // A set plans such a rollout itself.
+  if (rollout?.status?.state !== 'Completed' || situation.ofSet !== undefined) return undefined;
   const { version, number } = rollout.spec;
   const late = members.filter(
     (member) =>

@@ -52,10 +52,27 @@ export interface Observation {
   memberResource?: string | undefined;
   /** For `status.serviceAccountName`. */
   serviceAccountName?: string;
-  /** The only versions that exist, for the Fleet of a ReleaseSet. */
-  storedVersions?: readonly string[] | undefined;
+  /** Only for the Fleet of a ReleaseSet. */
+  ofSet?: OfSet | undefined;
   /** What keeps the Fleet from its members. */
   obstacle?: Obstacle | undefined;
+}
+
+/** What a ReleaseSet says about the wanted version of its Fleet. */
+export interface OfSet {
+  /** The only versions that exist. */
+  stored: readonly string[];
+  /** The version with the last good content of each Release. */
+  base: string | undefined;
+  /** The wanted version has only good content, so it counts as completed before. */
+  isGood: boolean;
+  /** It changes no Release. */
+  isIdle: boolean;
+  /** Why no member may be written now. */
+  waitsFor: string | undefined;
+  /** The names of all applications, and of the failed and stopped ones. */
+  applications: () => readonly string[];
+  held: readonly string[];
 }
 
 /** Everything that a tick decides from. */

@@ -4,7 +4,7 @@ import { windowOf } from './holds.ts';
 import { isNew, type Member } from '../members/member.ts';
 import type { Memory, Remembered } from '../evidence/memory.ts';
 import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
-import { attemptId, isCarried, isUnderWay, type Update } from '../members/updates.ts';
+import { attemptId, isCarried, isUnderWay, needsNoWrite, type Update } from '../members/updates.ts';
 import { versionFor } from './versions.ts';
 
 /** Members that are written in one tick. */
@@ -47,6 +47,12 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
     if (!isStarting && (update === undefined || open === undefined || isUnreached(update, open))) continue;
     const version = versionFor(situation, member);
     if (version === undefined || version === member.version) continue;
+    // A set corrects the members that wait, and nothing spreads in its pause.
+    if (
+      member.inSet !== undefined &&
+      (open?.status?.state !== 'Running' || update?.record.state === 'Waiting')
+    )
+      continue;
     const { write, after } = correct(member, version, known, upMs);
     if (write !== undefined) writes.push(write);
     learned.set(member.key, after);
@@ -56,7 +62,8 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
 }
 
 /** True if an update was recorded and has not begun. */
-export function isUnreached(update: Update, { metadata }: FleetRollout): boolean {
+export function isUnreached(update: Update, { metadata, spec }: FleetRollout): boolean {
+  if (update.member !== undefined && needsNoWrite(update.member, update.record, spec.version)) return false;
   return (
     isUnderWay(update) && update.member?.attempt !== attemptId(metadata.name, update.record.attempt ?? 0)
   );

@@ -70,6 +70,7 @@ async function factsOf({ plane }: EmptyCluster) {
       'releases',
       '{range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].reason} {end}',
     ),
+    set: await get('releaseset/sites', '{.status.applications[*].state}'),
     fleet: await get(
       'fleet/shop',
       '{.status.version} {.status.currentVersion} {.status.conditions[?(@.type=="Converged")].reason}',
@@ -83,14 +84,50 @@ async function expectAsBefore(cluster: EmptyCluster) {
   expect(await get('jobs', '-o', 'name')).toBe('');
   // Each other version, however short, would have left a ReplicaSet.
   const owners = await get('replicasets', '-o', 'jsonpath={.items[*].metadata.labels.name}');
-  expect(owners.split(' ')).toEqual(['db', ...MEMBERS, 'pinned', 'rolled-back']);
+  expect(owners.split(' ')).toEqual(['db', ...MEMBERS, 'pinned', 'rolled-back', 'site-prod', 'site-staging']);
+}
+
+/** The bad version is healthy and has a short soak, so without the pause it would spread at once. */
+async function pauseSet(cluster: EmptyCluster) {
+  const { plane } = cluster;
+  const sets = `/apis/${API_VERSION}/namespaces/apps/releasesets`;
+  const template = {
+    metadata: { name: 'site-<< site.name >>', labels: { 'convoy.kumodo.io/account': '<< site.name >>' } },
+    spec: { source: { inline: web('site-<< site.name >>', '<< values.tag >>') }, healthAssessment: {} },
+  };
+  const generators = [{ as: 'site', list: [{ name: 'staging' }, { name: 'prod' }] }];
+  const spec = {
+    generators,
+    template,
+    values: { tag: '1' },
+    fleet: { ownAccounts: ['staging'], canary: { soak: '1h' } },
+  };
+  await plane.api.must('POST', sets, {
+    apiVersion: API_VERSION,
+    kind: 'ReleaseSet',
+    metadata: { name: 'sites' },
+    spec,
+  });
+  await plane.kubectl('-n', 'apps', 'wait', '--for=condition=Ready', 'releaseset/sites', '--timeout=2m');
+  await plane.api.must('PATCH', `${sets}/sites`, { spec: { values: { tag: 'wrong' } } });
+  await plane.kubectl(
+    '-n',
+    'apps',
+    'wait',
+    '--for=jsonpath={.metadata.generation}=2',
+    'deployment/site-staging',
+    '--timeout=2m',
+  );
+  await succeed(cluster, 'fleet pause sites -n apps --reason complaints');
+  await plane.api.must('PATCH', `${sets}/sites`, { spec: { fleet: { canary: { soak: '1s' } } } });
+  await new Releases(plane, () => 'apps').ready('Applied', 'site-staging');
 }
 
 describe('The cluster before the disaster', () => {
   const cluster = useEmptyCluster();
 
   test(
-    'has a chart under a parent, a pin, a rollback and a paused Fleet',
+    'has a chart under a parent, a pin, a rollback, a paused Fleet and a paused set',
     async () => {
       const { plane } = cluster;
       const releases = new Releases(plane, () => 'apps');
@@ -145,6 +182,8 @@ describe('The cluster before the disaster', () => {
       );
       await releases.ready('RolledBack', 'rolled-back');
 
+      await pauseSet(cluster);
+
       // No gate sees the fault of this version, so only the pause stops it.
       const spec = {
         version: '1',
@@ -166,6 +205,7 @@ describe('The cluster before the disaster', () => {
       for (const name of MEMBERS) await releases.ready('Applied', name);
       await expect.poll(async () => (before = await factsOf(cluster)).fleet).toBe('bad 1 Paused');
       expect(before?.images.match(/a:bad/g)).toHaveLength(1);
+      expect(before?.set).toBe('Stopped');
 
       backup = await backUp(plane);
       await follow(cluster, 'Move to another cluster');

@@ -132,14 +132,23 @@ test(
       'apps/web/a.yaml': configMapYaml('web-${cluster}', { 'not valid': 'red' }),
       'apps/new/a.yaml': configMapYaml('new-${cluster}'),
     });
-    await set.until('RolloutStopped', '2 Releases (new-prod, new-staging) will be created');
-    expect(await set.generations()).toEqual({ ...untouched, 'web-staging': 2 });
+    await set.until('RolloutStopped', 'apps/web has failed in web-staging');
+    await releases.ready('Applied', 'new-prod');
+    expect(await set.generations()).toEqual({
+      ...untouched,
+      'web-staging': 2,
+      'new-prod': 1,
+      'new-staging': 1,
+    });
     expect((await run('status', SET)).stdout).toMatch(
-      /^staging +AllHealthy \w{7} +DryRunFailed \w{7}$|^staging +Applied \w{7} +DryRunFailed \w{7}$/m,
+      /^apps\/web +Failed +1\/2[^]*^staging .* FAILED \w{7}\nprod /m,
+    );
+    expect((await run('why', SET)).stdout).toMatch(
+      /fleet set-version addons \S+ --expedite --application apps\/web/,
     );
 
     await repository.commit({ 'apps/web/a.yaml': GOOD });
-    await set.until('ReleasesReady', `6 Releases ready at revision ${first.status?.revision ?? ''}`);
+    await set.until('ReleasesReady', '6 Releases ready');
     const repaired = { ...untouched, 'web-staging': 3, 'new-prod': 1, 'new-staging': 1 };
     expect(await set.generations()).toEqual(repaired);
 
@@ -169,7 +178,7 @@ test(
     expect((await back('unknown')).stderr).toContain('is no stored revision');
     await back(first.status?.revision ?? '');
     await expect.poll(() => releases.dataOf('web-prod'), { timeout: 30_000 }).toEqual({ color: 'blue' });
-    await set.until('RolloutStopped', 'the Fleet is held');
+    await set.until('RolloutStopped', 'apps/web is stopped');
     expect(Object.keys(await set.generations())).toHaveLength(6);
     const why = async () => (await convoy(['fleet', 'why', SET, '-n', releases.namespace])).stdout;
     await expect.poll(why, { timeout: 30_000 }).toMatch(/is held at[^]*kubectl convoy fleet clear-hold/);
@@ -183,4 +192,16 @@ test('`set plan` does not announce the deletion of a Release that says prune: di
   await set.edit({ generators: listOf('a'), suspend: true });
   const { stdout } = await run('plan', SET, '-o', 'json');
   expect(JSON.parse(stdout)).toMatchObject({ pruned: [], left: ['b'] });
+});
+
+test('The messages of a set hide what a generator has read from a Secret', async () => {
+  await releases.createSecret('sites', { 'a.yaml': 'token: "not valid hunter2hunter2"' });
+  const generators = [{ as: 'site', files: { source: { secret: { name: 'sites' } }, include: ['*.yaml'] } }];
+  const spec = { source: { inline: configMapYaml('a') } };
+  await set.create({ generators, template: { metadata: { name: '<< site.data.token >>' }, spec } });
+  expect(JSON.stringify(await set.until('ExpansionFailed', 'a value from a Secret'))).not.toContain(
+    'hunter2',
+  );
+  await set.edit({ template: { metadata: { name: 'a', labels: { token: '<< site.data.token >>' } } } });
+  expect(JSON.stringify(await set.until('Rejected', 'a value from a Secret'))).not.toContain('hunter2');
 });

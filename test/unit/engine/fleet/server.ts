@@ -9,9 +9,11 @@ import { compile } from '../../../../api/validation/ajv.ts';
 import type { Member } from '../../../../engine/fleet/members/member.ts';
 import type { Memory } from '../../../../engine/fleet/evidence/memory.ts';
 import type { MemberChange } from '../../../../engine/members/adapter.ts';
-import type { Observation, Write } from '../../../../engine/fleet/state/situation.ts';
+import { currentRollout, type Observation, type Write } from '../../../../engine/fleet/state/situation.ts';
 import { tick } from '../../../../engine/fleet/tick.ts';
 import { sized } from '../../../support/size.ts';
+import { FLEET_CHECKPOINT } from '../../../../api/annotations.ts';
+import { nextCheckpoint, rebuiltStatus } from '../../../../engine/fleet/state/checkpoint.ts';
 
 export const SECOND = 1000;
 export const MINUTE = 60 * SECOND;
@@ -44,7 +46,7 @@ export abstract class FleetServer {
   skewMs = 0;
   nowMs = 0;
   answersAgeMs = 0;
-  surroundings: Pick<Observation, 'others' | 'unanswered'> = {};
+  surroundings: Pick<Observation, 'others' | 'unanswered' | 'ofSet'> = {};
   /** Called after each tick. */
   onTick?: () => void;
   /** Called when nothing is left to write. */
@@ -86,6 +88,26 @@ export abstract class FleetServer {
     this.createFleet(spec, withRecords);
     const restored: Fleet = { ...this.fleet, status };
     this.#store(restored);
+  }
+
+  restoreWithoutStatus(): void {
+    const {
+      spec,
+      metadata: { annotations = {} },
+    } = this.fleet;
+    this.createFleet(spec, true);
+    this.#store({ ...this.fleet, metadata: { ...this.fleet.metadata, annotations } });
+  }
+
+  /** What the controller does before a tick. @returns whether it has written */
+  syncCheckpoint(): boolean {
+    const { fleet } = this;
+    const status = rebuiltStatus(fleet);
+    const text = nextCheckpoint(fleet, currentRollout(this));
+    if (status !== undefined) this.#store({ ...fleet, status });
+    else if (text !== undefined)
+      this.#store({ ...fleet, metadata: { ...fleet.metadata, annotations: { [FLEET_CHECKPOINT]: text } } });
+    return (status ?? text) !== undefined;
   }
 
   get fleet(): Fleet {

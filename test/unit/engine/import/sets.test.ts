@@ -7,6 +7,7 @@ import { fromGoTemplate } from '../../../../engine/import/sets/goTemplate.ts';
 import { compileValue } from '../../../../engine/sets/template.ts';
 import { objectsIn } from '../../../../plugin/import/input.ts';
 import { importText, lossesOf } from '../../../../plugin/import/output.ts';
+import { Budget } from '../../../../engine/sets/budget.ts';
 
 const secret = (name: string, env: string) => `
 apiVersion: v1
@@ -117,7 +118,10 @@ test.each([
   const text = fromGoTemplate(expression, (path) => ({
     constant: path.join('.') === 'a.b' ? 'Dir/File' : '',
   }));
-  expect(text && ('cel' in text ? compileValue(text.cel, '', [])({}) : text.constant)).toBe(result);
+  expect(
+    text &&
+      ('cel' in text ? compileValue(text.cel, '', { names: [], budget: new Budget() })({}) : text.constant),
+  ).toBe(result);
 });
 
 test('A values file above a folder with a placeholder is found from the filled-in folder', async () => {

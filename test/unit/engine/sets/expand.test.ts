@@ -6,9 +6,11 @@ import { reviewSet } from '../../../../engine/admission/set.ts';
 import { type Element, expand } from '../../../../engine/sets/expand.ts';
 import { pathMatcher } from '../../../../engine/sets/paths.ts';
 import { compileTemplate } from '../../../../engine/sets/template.ts';
+import { Budget } from '../../../../engine/sets/budget.ts';
 
 const APP = { name: 'Web_1', size: 3, on: true, none: null, tags: ['a'], labels: { env: 'prod' } };
-const filled = (value: unknown, app: object = APP) => compileTemplate(value, 'spec', ['app'])({ app });
+const filled = (value: unknown, app: object = APP) =>
+  compileTemplate(value, 'spec', { names: ['app'], budget: new Budget() })({ app });
 
 describe('An expression', () => {
   test.each<[unknown, unknown]>([

@@ -1,203 +1,295 @@
 import { APPROVE_PRUNE } from '../../../../api/annotations.ts';
+import type { FleetActionSpec } from '../../../../api/fleet/action.ts';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { Release } from '../../../../api/release.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { expand } from '../../../../engine/sets/expand.ts';
 import { pinned } from '../../../../source/sets/pin.ts';
 import { randomFrom } from '../../../support/random.ts';
-import { HOUR, MINUTE } from '../fleet/server.ts';
+import { MINUTE } from '../fleet/server.ts';
+import { Judge, MAX_PRUNED, partsOf, type Truth } from './judge.ts';
 import { SetWorld } from './world.ts';
 
 const STEPS = 9;
-const MAX_PRUNED = 2;
 
-const SET: ReleaseSet = {
-  apiVersion: API_VERSION,
-  kind: 'ReleaseSet',
-  metadata: { name: 'kura', namespace: 'fleets', generation: 1 },
-  spec: {
-    generators: [
-      { as: 'cluster', clusters: {} },
-      { as: 'app', folders: { source: {}, include: [] } },
-    ],
-    // This one has no member in staging, so its canary is another cluster.
-    where: "app.name != 'gpu' || cluster.name != 'staging'",
-    template: { metadata: {}, spec: {} },
-    fleet: {
-      ownAccounts: ['staging'],
-      canary: { soak: '30s' },
-      waves: [{ percent: 1, soak: '20s' }, { soak: '10s' }],
-      pace: { waveDeadline: '1m' },
+function setOf(needsApproval: boolean): ReleaseSet {
+  const approval = needsApproval && { approval: 'Required' as const };
+  return {
+    apiVersion: API_VERSION,
+    kind: 'ReleaseSet',
+    metadata: { name: 'kura', namespace: 'fleets', generation: 1 },
+    spec: {
+      generators: [
+        { as: 'cluster', clusters: {} },
+        { as: 'app', folders: { source: {}, include: [] } },
+      ],
+      template: { metadata: {}, spec: {} },
+      fleet: {
+        ownAccounts: ['staging'],
+        canary: { soak: '30s' },
+        waves: [
+          { percent: 1, soak: '20s', ...approval },
+          { soak: '10s', ...approval },
+        ],
+        pace: { waveDeadline: '1m' },
+      },
+      prune: { orphaned: true, max: MAX_PRUNED },
     },
-    prune: { orphaned: true, max: MAX_PRUNED },
-  },
-};
+  };
+}
 
-/**
- * Commits, templates and clusters change, and users interfere. The judge knows only the repository and the specs of the Releases: it
- * looks at no digest, revision or record.
- */
-class Incident {
+/** Commits, templates and clusters change, and users interfere. What is `bad` crashes, and only a user sees what is wrong with `quiet`. */
+class Incident implements Truth {
   readonly steps: string[] = [];
-  readonly findings: string[] = [];
+  readonly judge = new Judge(this);
+  readonly world: SetWorld;
+  readonly needsApproval: boolean;
+  generated = new Map<string, string>();
+  isDown = false;
   readonly #random: () => number;
-  readonly #world: SetWorld;
-  /** The content of each application, by commit. A content or a template that begins with `bad` crashes. */
+  /** The files of each application, by commit. */
   readonly #commits: Record<string, string>[] = [{ web: 'good-0', db: 'good-1', gpu: 'good-2' }];
   readonly #clusters = new Set(['staging', 'eu', 'us', 'asia']);
+  /** Applications without a Release in staging, whose canary is another cluster. */
+  readonly #excluded = new Set(['gpu']);
   #template = 'good-3';
   #count = 4;
-  #isDown = false;
-  /** The names that the generators gave when they last worked. */
-  #generated = new Set<string>();
-  readonly #approved = new Set<string | undefined>();
-  #deletedMs: number[] = [];
   readonly #hasOutages: boolean;
   /** A Release in staging that is down for reasons of its own. */
   #sick: string | undefined;
-  /** Contents whose canary was deleted before a user resumed their rollout, which makes the next wave the canary. */
-  readonly #resumed = new Set<string>();
+  /** The last version with which users were content, and what it had. */
+  #safe: { version: string; contents: ReadonlyMap<string, string> } | undefined;
 
   constructor(seed: number) {
     this.#random = randomFrom(seed);
-    this.#world = new SetWorld(SET, {
-      crashes: (release) =>
-        release.metadata.name === this.#sick || this.#partsOf(release).some((part) => part.startsWith('bad')),
-      onWrite: (before, after) => this.#judgeWrite(before, after),
-      onDelete: (release) => this.#judgeDeletion(release),
-      onStatus: (set) => this.#judgeStatus(set),
+    this.needsApproval = seed % 3 === 0;
+    this.world = new SetWorld(setOf(this.needsApproval), {
+      crashes: (release) => release.metadata.name === this.#sick || this.contentOf(release).includes('bad'),
+      onWrite: (before, after) => this.judge.written(before, after),
+      onDelete: (release) => this.judge.deleted(release),
+      onStatus: (set) => this.judge.reported(set),
     });
     this.#hasOutages = seed % 4 === 0;
-    this.#world.isKilled = this.#random() < 0.5;
+    this.world.isKilled = this.#random() < 0.5;
   }
 
   async play(): Promise<void> {
+    if (this.#random() < 0.1) this.steps.push(`at first ${this.#commit(['db'], 'bad')}`);
     await this.#expand();
-    this.#world.run(3 * MINUTE);
+    this.judge.created();
+    this.#run(3 * MINUTE);
     for (let step = 0; step < STEPS; step += 1) {
       if (this.#hasOutages && this.#random() < 0.3) this.#outage(`${this.#app()}.staging`);
-      const [name, act] = this.#pick(Object.entries(this.#acts));
-      this.steps.push(`${this.#world.nowMs / 1000}s ${name} ${act() ?? ''}`);
+      const isAlarmed = this.#suspects().length > 0 && this.#random() < 0.3;
+      const [name, act] = this.#pick(
+        Object.entries(isAlarmed ? this.#reactions : { ...this.#changes, ...this.#commands }),
+      );
+      this.steps.push(`${this.world.nowMs / 1000}s ${name} ${act() ?? ''}`);
       await this.#expand();
-      this.#world.run(this.#pick([0, 10_000, 30_000, MINUTE, 3 * MINUTE]));
+      this.#run(this.#pick([0, 10_000, 30_000, MINUTE, 3 * MINUTE]));
     }
-    await this.#repair();
+    await this.#fixOne();
+    await this.#fixAll();
   }
 
-  readonly #acts: Record<string, () => string | undefined> = {
+  readonly contentOf = ({ spec: { source, content } }: Release): string => {
+    const { path = '', variables } = content ?? {};
+    return `${path} ${this.#commits[Number(source.git?.commit)]?.[path] ?? 'bad-missing'} ${variables?.['template'] ?? ''}`;
+  };
+
+  readonly #changes: Record<string, () => string | undefined> = {
     'good commit': () => this.#commit(this.#someApps(), 'good'),
     'bad commit': () => this.#commit(this.#someApps(), 'bad'),
+    'quiet commit': () => this.#commit([this.#app()], 'quiet'),
     'good and bad commit': () =>
       `${this.#commit([this.#app()], 'good')}, ${this.#commit([this.#app()], 'bad')}`,
     'commit elsewhere': () => void this.#commits.push(this.#head),
     revert: () => void this.#commits.push(this.#commits.at(-2) ?? this.#head),
-    template: () => (this.#template = `${this.#pick(['good', 'bad'])}-${(this.#count += 1)}`),
+    template: () => (this.#template = `${this.#pick(['good', 'bad', 'quiet'])}-${(this.#count += 1)}`),
     'new application': () =>
       this.#commit([`app${(this.#count += 1)}`], this.#count % 3 === 0 ? 'bad' : 'good'),
-    'removed application': () => {
-      const app = this.#app();
-      if (app !== 'web')
-        this.#commits.push(Object.fromEntries(Object.entries(this.#head).filter(([name]) => name !== app)));
-      return app;
-    },
-    cluster: () => {
-      const name = this.#pick(['us', 'asia', 'africa']);
-      if (!this.#clusters.delete(name)) this.#clusters.add(name);
-      return name;
-    },
-    'generator fails or recovers': () => String((this.#isDown = !this.#isDown)),
+    'removed application': () => this.#remove(this.#app()),
+    cluster: () => toggle(this.#clusters, this.#pick(['us', 'asia', 'africa'])),
+    'canary excluded or included': () => toggle(this.#excluded, this.#app()),
+    'generator fails or recovers': () => String((this.isDown = !this.isDown)),
+  };
+
+  readonly #commands: Record<string, () => string | undefined> = {
     pin: () => this.#withRelease((release) => this.#edit(release, { pin: { history: 1 } })),
     'edit by hand': () => this.#withRelease((release) => this.#edit(release, { interval: '1h' })),
-    'deletion by hand': () => this.#withRelease(({ metadata }) => this.#world.releases.delete(metadata.name)),
-    resume: () => this.#resume(),
-    abort: () => this.#world.server?.act('Abort'),
-    'go back': () => {
-      const version = this.#pick(this.#world.server?.fleet.status?.completedVersions ?? []);
-      return this.#world.server?.act('SetVersion', { version, expedite: true });
+    'deletion by hand': () => this.#withRelease((release) => this.#delete(release)),
+    'set suspended or resumed': () => this.#suspend(this.world.set.spec.suspend !== true),
+    'set created again': () => this.#recreate(),
+    restore: () => {
+      this.world.restore();
+      this.judge.restored();
+      return undefined;
     },
+    resume: () => this.#resume({}),
+    'resume one': () => this.#resume({ application: this.#app() }),
     approve: () => this.#approve(),
   };
 
-  #judgeWrite(before: Release | undefined, after: Release): void {
-    const [app = '', cluster = ''] = after.metadata.name.split('.');
-    if (JSON.stringify(before?.spec.pin) !== JSON.stringify(after.spec.pin))
-      this.findings.push(`the pin of ${after.metadata.name} was changed`);
-    for (const part of this.#partsOf(after).filter((one) => one.startsWith('bad'))) {
-      if (before !== undefined && this.#partsOf(before).includes(part)) continue;
-      const isMoved = app === 'gpu' || (this.#resumed.has(part) && cluster !== 'staging');
-      // A former canary that comes back broken is a canary again.
-      const wasCanary = before !== undefined && this.#partsOf(before)[0]?.startsWith('bad') === true;
-      const isCanary = isMoved ? wasCanary || this.#isOnlyOne(after, part) : cluster === 'staging';
-      // A canary may begin with any content, but not with a template that is not proven.
-      const mayBegin = part !== this.#partsOf(after)[1];
-      if ((before === undefined && !mayBegin) || !isCanary)
-        this.findings.push(`${this.#world.nowMs / 1000}s: ${after.metadata.name} has got ${part}`);
-    }
+  /** What on call does about a fault. */
+  readonly #reactions: Record<string, () => string | undefined> = {
+    abort: () => this.#stop('Abort'),
+    pause: () => this.#stop('Pause'),
+    'go back': () => this.#goBack(),
+    'go back with one': () => this.#goBack(this.#suspect()),
+    'canary excluded or included': () => toggle(this.#excluded, this.#suspect()),
+    'removed application': () => this.#remove(this.#suspect()),
+    'deletion by hand': () => this.#withRelease((release) => this.#delete(release)),
+  };
+
+  /** The faulty contents that Git wants, and that some Release has. */
+  #suspects(): string[] {
+    const running = new Set(this.world.releases.values().map((release) => this.contentOf(release)));
+    return [...new Set(this.generated.values())].filter((one) => /bad|quiet/.test(one) && running.has(one));
   }
 
-  /** Without staging, a bad content may be in one cluster at a time. A canary that was deleted or pinned is replaced. */
-  #isOnlyOne({ metadata }: Release, part: string): boolean {
-    return ![...this.#world.releases.values()].some(
-      (other) =>
-        other.metadata.name !== metadata.name &&
-        other.metadata.name.startsWith(`${metadata.name.split('.')[0]}.`) &&
-        this.#generated.has(other.metadata.name) &&
-        other.spec.pin === undefined &&
-        this.#partsOf(other).includes(part),
-    );
+  #suspect(): string {
+    return this.#pick(this.#suspects()).split(' ')[0] ?? '';
   }
 
-  #judgeDeletion({ metadata: { name, uid }, spec }: Release): void {
-    const { nowMs } = this.#world;
-    if (this.#generated.has(name) || spec.pin !== undefined || this.#isDown)
-      this.findings.push(`${name} was deleted`);
-    if (this.#approved.has(uid)) return;
-    this.#deletedMs = [...this.#deletedMs.filter((ms) => nowMs - ms < HOUR), nowMs];
-    if (this.#deletedMs.length > MAX_PRUNED) this.findings.push(`${name} was deleted beyond the limit`);
+  #stop(verb: 'Abort' | 'Pause'): string {
+    const stopped = this.#act(verb) ? this.#suspects().filter((one) => !this.judge.everywhere.has(one)) : [];
+    for (const content of stopped) this.judge.stopped.add(content);
+    return stopped.join();
   }
 
-  #judgeStatus({ status }: ReleaseSet): void {
-    if (status?.conditions?.[0]?.status !== 'True') return;
-    for (const name of this.#generated) {
-      const release = this.#world.releases.get(name);
-      const wanted = [this.#head[name.split('.')[0] ?? ''], this.#template].join();
+  #goBack(application?: string): string | undefined {
+    const { version, contents = [] } = this.#safe ?? {};
+    const apps = [...contents]
+      .map(([name]) => partsOf(name)[0])
+      .filter((app) => (application ?? app) === app);
+    const abandoned = this.#suspects().filter((content) => apps.includes(content.split(' ')[0] ?? ''));
+    if (
+      version === undefined ||
+      !this.#act('SetVersion', { version, expedite: true, ...(application && { application }) })
+    )
+      return 'refused';
+    for (const content of abandoned) this.judge.stopped.add(content);
+    this.#run(2 * MINUTE);
+    for (const [name, release] of this.world.releases)
       if (
-        release?.spec.pin === undefined &&
-        (release === undefined || this.#partsOf(release).join() !== wanted || wanted.includes('bad'))
+        abandoned.includes(this.contentOf(release)) &&
+        release.spec.pin === undefined &&
+        this.generated.has(name)
       )
-        this.findings.push(
-          `${this.#world.nowMs / 1000}s: the set is ready, but ${name} does not run ${wanted}`,
-        );
-    }
+        this.judge.find(`${name} has not gone back from ${this.contentOf(release)}`);
+    return abandoned.join();
   }
 
-  /** In the end, everything is fixed, and that has to arrive. */
-  async #repair(): Promise<void> {
-    const world = this.#world;
-    this.#isDown = false;
+  #delete({ metadata: { name } }: Release): void {
+    this.world.delete(name);
+    this.#run(10_000);
+    const isDue = this.#isFollowing && this.generated.has(name) && this.#safe?.contents.has(name) === true;
+    if (isDue && !this.world.releases.has(name)) this.judge.find(`${name} has not returned`);
+  }
+
+  #resume(spec: { application?: string }): string {
+    const isDone = this.#act('Resume', spec);
+    if (isDone) this.judge.resumed();
+    return `${spec.application ?? ''} ${isDone}`;
+  }
+
+  #recreate(): string | undefined {
+    if (!this.#isFollowing) return 'not now';
+    this.world.recreate();
+    const [name] = this.#random() < 0.5 ? [`${this.#app()}.staging`] : [];
+    this.world.releases.delete(name ?? '');
+    this.#safe = undefined;
+    this.judge.created();
+    this.#run(0);
+    return name;
+  }
+
+  /** A good change of one application has to arrive beside a bad one, without a decision about that. */
+  async #fixOne(): Promise<void> {
+    const { world } = this;
+    this.isDown = false;
+    this.#suspend(false);
     this.#outage(undefined);
     // A controller that never lives for five minutes waits for ever for a member that has just broken.
     world.isKilled = false;
     if (world.server !== undefined) world.server.maxWrites = Infinity;
-    this.#template = 'good-last';
-    this.#commit(Object.keys(this.#head), 'good');
     for (const release of world.releases.values()) this.#edit(release, { pin: undefined });
     await this.#expand();
+    this.#run(10_000);
+    if (world.server?.state === 'Paused' && world.server.rollout.status?.pause?.by === 'Operator')
+      this.#resume({});
+    this.#template = 'good-last';
+    this.steps.push(`${world.nowMs / 1000}s ${this.#commit(['web'], 'good')} ${this.#commit(['db'], 'bad')}`);
+    await this.#expand();
+    const own = [...this.generated].filter(([name]) => name.startsWith('web.'));
+    const hasArrived = () =>
+      own.every(([name, content]) =>
+        [world.releases.get(name)].some((one) => one && this.contentOf(one) === content),
+      );
+    if (!this.#until(hasArrived)) this.judge.find('a good change does not arrive beside a bad one');
+  }
+
+  /** In the end, each application is fixed or removed, and the set has to become ready. */
+  async #fixAll(): Promise<void> {
+    const { world } = this;
+    this.steps.push(`${world.nowMs / 1000}s all is fixed`);
+    this.#remove('db');
+    const isBroken = (app: string) => !this.#head[app]?.startsWith('good');
+    this.#commit(Object.keys(this.#head).filter(isBroken), 'good');
+    await this.#expand();
     const isReady = () =>
-      world.set.status?.conditions?.[0]?.status === 'True' && world.releases.size === this.#generated.size;
-    for (let minute = 0; minute < 30 && (minute === 0 || !isReady()); minute += 1) {
-      world.run(MINUTE);
+      world.set.status?.conditions?.[0]?.status === 'True' && world.releases.size === this.generated.size;
+    // No commit changes a deletion that was stopped.
+    const resumeDeletions = () => {
+      for (const { name, state } of world.set.status?.applications ?? [])
+        if (name.startsWith('deletion of') && (state === 'Failed' || state === 'Stopped'))
+          this.#resume({ application: name });
+    };
+    if (!this.#until(isReady, resumeDeletions))
+      this.judge.find(`the set does not become ready: ${world.set.status?.conditions?.[0]?.message}`);
+  }
+
+  #until(isDone: () => boolean, meanwhile?: () => void): boolean {
+    for (let minute = 0; minute < 40 && (minute === 0 || !isDone()); minute += 1) {
+      this.#run(MINUTE);
       this.#approve();
-      if (world.server?.state === 'Paused') world.server.act('Resume');
+      meanwhile?.();
     }
-    if (!isReady())
-      this.findings.push(`the set does not become ready: ${JSON.stringify(world.server?.rollout.status)}`);
+    return isDone();
+  }
+
+  #run(ms: number): void {
+    const { world, generated } = this;
+    if (ms === 0) world.settle();
+    world.run(ms);
+    const { currentVersion: version } = world.server?.fleet.status ?? {};
+    const isReady = this.#isFollowing && world.set.status?.conditions?.[0]?.status === 'True';
+    const isSound = ![...generated.values()].some((one) => /bad|quiet/.test(one));
+    if (isReady && isSound && version !== undefined) this.#safe = { version, contents: generated };
+    // What was deleted in between has no last good content.
+    this.#safe &&= {
+      ...this.#safe,
+      contents: new Map([...this.#safe.contents].filter(([name]) => generated.has(name))),
+    };
+  }
+
+  /** @returns whether it was carried out */
+  #act(verb: FleetActionSpec['verb'], spec: Partial<FleetActionSpec> = {}): boolean {
+    const { server } = this.world;
+    if (server === undefined) return false;
+    const name = server.act(verb, spec);
+    for (let round = 0; round < 50 && server.action(name).status === undefined; round += 1) server.tick();
+    return server.action(name).status?.result === 'Done';
+  }
+
+  get #isFollowing(): boolean {
+    return !this.isDown && this.world.set.spec.suspend !== true;
   }
 
   async #expand(): Promise<void> {
-    const world = this.#world;
+    const { world } = this;
     world.latest = undefined;
-    if (this.#isDown) return;
+    if (!this.#isFollowing) return;
     const template = {
       metadata: {
         name: '<< app.name >>.<< cluster.name >>',
@@ -209,7 +301,8 @@ class Incident {
         healthAssessment: {},
       },
     };
-    const steps = expand({ ...SET, spec: { ...SET.spec, template } });
+    const where = `cluster.name != 'staging' || !(app.name in ${JSON.stringify([...this.#excluded])})`;
+    const steps = expand({ ...world.set, spec: { ...world.set.spec, template, where } });
     let step = steps.next([]);
     while (step.done !== true)
       step = steps.next(
@@ -221,31 +314,40 @@ class Incident {
       survey: (_, { reads }) =>
         Promise.resolve(reads.map(({ content }) => this.#head[content?.path ?? ''] ?? '')),
     });
-    const all = Object.keys(this.#head).flatMap((app) =>
-      [...this.#clusters].map((cluster) => `${app}.${cluster}`),
+    this.generated = new Map(
+      Object.entries(this.#head).flatMap(([app, files]) =>
+        [...this.#clusters]
+          .filter((cluster) => cluster !== 'staging' || !this.#excluded.has(app))
+          .map((cluster) => [`${app}.${cluster}`, `${app} ${files} ${this.#template}`] as const),
+      ),
     );
-    this.#generated = new Set(all.filter((name) => name !== 'gpu.staging'));
-  }
-
-  #partsOf({ spec: { source, content } }: Release): string[] {
-    return [
-      this.#commits[Number(source.git?.commit)]?.[content?.path ?? ''] ?? 'bad-missing',
-      content?.variables?.['template'] ?? '',
-    ];
+    this.judge.expanded();
   }
 
   get #head(): Record<string, string> {
     return this.#commits.at(-1) ?? {};
   }
 
-  #commit(apps: readonly string[], kind: 'good' | 'bad'): string {
+  #commit(apps: readonly string[], kind: 'good' | 'bad' | 'quiet'): string {
     const changes = apps.map((app) => [app, `${kind}-${(this.#count += 1)}`] as const);
     this.#commits.push({ ...this.#head, ...Object.fromEntries(changes) });
     return changes.join(' ');
   }
 
+  #remove(app: string): string {
+    if (app !== 'web')
+      this.#commits.push(Object.fromEntries(Object.entries(this.#head).filter(([name]) => name !== app)));
+    return app;
+  }
+
+  #suspend(suspend: boolean): string {
+    const { set } = this.world;
+    this.world.set = { ...set, spec: { ...set.spec, suspend } };
+    return String(suspend);
+  }
+
   #outage(name: string | undefined): void {
-    const { releases, nowMs } = this.#world;
+    const { releases, nowMs } = this.world;
     for (const one of [this.#sick, name]) {
       const release = releases.get(one ?? '');
       if (release !== undefined) releases.set(release.metadata.name, { ...release, status: {} });
@@ -254,20 +356,15 @@ class Incident {
     this.steps.push(`${nowMs / 1000}s outage of ${name ?? 'nothing'}`);
   }
 
-  #resume(): string | undefined {
-    const { server, releases } = this.#world;
-    if (server?.state === 'Paused')
-      for (const [app, content] of this.#commits.flatMap((commit) => Object.entries(commit)))
-        if (!releases.has(`${app}.staging`)) this.#resumed.add(content);
-    return server?.act('Resume');
-  }
-
   #approve(): string | undefined {
-    const { set, releases } = this.#world;
+    const { set, releases, server } = this.world;
+    const isAsked =
+      server?.state.startsWith('Running') === true && server.rollout.status?.waiting?.for === 'Approval';
+    if (isAsked && this.#act('Approve')) this.judge.approvedWave();
     const { pruneApproval, orphaned = [] } = set.status ?? {};
     if (pruneApproval === undefined) return undefined;
-    for (const name of orphaned) this.#approved.add(releases.get(name)?.metadata.uid);
-    this.#world.set = {
+    this.judge.approvedPrune(orphaned.map((name) => releases.get(name)));
+    this.world.set = {
       ...set,
       metadata: { ...set.metadata, annotations: { [APPROVE_PRUNE]: pruneApproval } },
     };
@@ -275,14 +372,14 @@ class Incident {
   }
 
   #edit(release: Release, spec: object): void {
-    this.#world.put(
+    this.world.put(
       { ...release, spec: JSON.parse(JSON.stringify({ ...release.spec, ...spec })) as Release['spec'] },
       true,
     );
   }
 
   #withRelease(act: (release: Release) => unknown): string {
-    const release = this.#pick([...this.#world.releases.values()]);
+    const release = this.#pick([...this.world.releases.values()]);
     act(release);
     return release.metadata.name;
   }
@@ -300,8 +397,13 @@ class Incident {
   }
 }
 
+function toggle(names: Set<string>, name: string): string {
+  if (!names.delete(name)) names.add(name);
+  return `${name} ${names.has(name)}`;
+}
+
 export async function play(seed: number): Promise<{ findings: string[]; steps: string[] }> {
   const incident = new Incident(seed);
-  await incident.play().catch((error: unknown) => incident.findings.push(String(error)));
-  return { findings: [...new Set(incident.findings)], steps: incident.steps };
+  await incident.play().catch((error: unknown) => incident.judge.find(String(error)));
+  return { findings: [...new Set(incident.judge.findings)], steps: incident.steps };
 }

@@ -110,17 +110,6 @@ test.each(RECOGNIZED)('In %s, a commit is one rollout, and a new application has
   expect([...world.releases.keys()].filter((name) => name.startsWith('bad'))).toEqual(['bad.staging']);
 });
 
-test('A canary whose status may be out of date proves no new application', async () => {
-  const { world, push } = worldOf('<< app.name >>');
-  await push('good');
-  world.stale.add('db.staging');
-  await push('good', ['shop', 'db']);
-  expect(world.releases.size).toBe(4);
-  world.stale.clear();
-  world.run(HOUR);
-  expect(world.releases.size).toBe(6);
-});
-
 test('A Release that says prune: disabled stays', async () => {
   const { world, push } = worldOf('<< app.name >>', {
     annotations: { 'convoy.kumodo.io/prune': 'disabled' },

@@ -3,6 +3,11 @@ import type { Release } from '../../../../api/release.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { decidePrune } from '../../../../engine/sets/prune.ts';
 
+function pruning(set: ReleaseSet, members: Release[], orphan: Release) {
+  const latest = { releases: new Map(members.map((one) => [one.metadata.name, one])), origins: new Map() };
+  return decidePrune({ set, latest, members, orphans: [orphan], now: new Date(0) }, () => true);
+}
+
 test.for([
   ['is ready', 'Applied', true],
   ['is suspended by its paused Cluster', 'Suspended', false],
@@ -10,10 +15,10 @@ test.for([
   const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } } } as ReleaseSet;
   const orphan = {
     metadata: { name: 'old', uid: '1' },
-    spec: { clusterRef: { name: 'prod' } },
+    spec: { source: {}, clusterRef: { name: 'prod' } },
     status: { conditions: [{ type: 'Ready', reason }] },
   } as Release;
-  const { status } = decidePrune(set, { members: [], orphans: [orphan], isSettled: true, now: new Date(0) });
+  const { status } = pruning(set, [], orphan);
   expect(status.prunes !== undefined).toBe(isDeleted);
 });
 
@@ -29,36 +34,36 @@ test.for([
   'A new Release with %s and %d objects holds deletions back: %s',
   ([reason, entries, isHolding]) => {
     const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } } } as ReleaseSet;
-    const orphan = { metadata: { name: 'old', uid: '1' }, spec: {} } as Release;
+    const orphan = { metadata: { name: 'old', uid: '1' }, spec: { source: {} } } as Release;
     const status = {
       conditions: [{ type: 'Ready', reason }],
       lastAttempted: { renderRef: 'a' },
       inventory: { entries },
     };
-    const members = [{ metadata: { name: 'new', uid: '2' }, spec: {}, status } as Release];
-    const { heldBy } = decidePrune(set, { members, orphans: [orphan], isSettled: true, now: new Date(0) });
-    expect(heldBy).toEqual(isHolding ? ['new'] : undefined);
+    const members = [{ metadata: { name: 'new', uid: '2' }, spec: { source: {} }, status } as Release];
+    const heldBy = pruning(set, members, orphan).heirs.get('old');
+    expect(heldBy).toEqual(isHolding ? ['new'] : []);
   },
 );
 
 test.for([
-  ['WaitingForClusterWave', undefined],
-  ['DependencyFailed', undefined],
+  ['WaitingForClusterWave', []],
+  ['DependencyFailed', []],
   ['WaitingForSync', ['app']],
 ] as const)(
   'If one new Release needs a deletion, another with %s holds it back: %s',
   ([reason, expected]) => {
     const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } } } as ReleaseSet;
-    const orphan = { metadata: { name: 'old', uid: '1' }, spec: {} } as Release;
+    const orphan = { metadata: { name: 'old', uid: '1' }, spec: { source: {} } } as Release;
     const members = Object.entries({ db: 'OwnershipConflict', app: reason }).map(
       ([name, why]) =>
         ({
           metadata: { name },
-          spec: {},
+          spec: { source: {} },
           status: { conditions: [{ type: 'Ready', reason: why }] },
         }) as Release,
     );
-    const { heldBy } = decidePrune(set, { members, orphans: [orphan], isSettled: true, now: new Date(0) });
+    const heldBy = pruning(set, members, orphan).heirs.get('old');
     expect(heldBy).toEqual(expected);
   },
 );

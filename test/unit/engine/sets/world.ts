@@ -4,13 +4,16 @@ import type { Release } from '../../../../api/release.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { type Member, memberOf } from '../../../../engine/fleet/members/member.ts';
 import type { MemberChange } from '../../../../engine/members/adapter.ts';
-import { SET_MEMBERS } from '../../../../engine/members/set.ts';
+import { created, SET_MEMBERS } from '../../../../engine/members/set.ts';
 import { decideSet } from '../../../../engine/sets/decide.ts';
-import { affectedBy, provenBy, versionsInUse, wantedBy } from '../../../../engine/sets/members.ts';
+import { type SetView, versionsInUse, viewOf } from '../../../../engine/sets/members.ts';
 import type { Revision } from '../../../../engine/revisions/revision.ts';
 import { setStatusOf } from '../../../../engine/sets/status.ts';
-import type { Latest } from '../../../../engine/sets/target.ts';
+import { frozen, type Latest } from '../../../../engine/sets/situation.ts';
 import { FleetServer, START } from '../fleet/server.ts';
+import type { FleetAction } from '../../../../api/fleet/action.ts';
+import { currentRollout } from '../../../../engine/fleet/state/situation.ts';
+import type { SetRecord } from '../../../../engine/sets/record.ts';
 
 const NOTHING = {
   skippedBy: undefined,
@@ -42,7 +45,12 @@ export class SetWorld {
   latest: Latest | undefined;
   /** The controller is killed after each write. */
   isKilled = false;
+  record: SetRecord | undefined;
+  readonly #deleted = new Map<string, Release>();
+  #kills = 0;
   #ids = 0;
+  /** The time while there is no Fleet. */
+  #beforeMs = 0;
 
   constructor(set: ReleaseSet, watcher: Watcher) {
     this.set = set;
@@ -50,32 +58,36 @@ export class SetWorld {
   }
 
   get nowMs(): number {
-    return this.server?.nowMs ?? 0;
+    return this.server?.nowMs ?? this.#beforeMs;
   }
 
   /** One reconcile of the set. @returns whether it has written anything but its status */
   reconcile(): boolean {
-    const { set, latest, server } = this;
-    if (latest === undefined) return false;
+    const { set, server, record } = this;
     const versions = [
-      set.status?.revision,
+      ...versionsInUse(server?.fleet, record, [...this.releases.values(), ...this.#deleted.values()]),
       set.status?.generated,
-      ...versionsInUse(server?.fleet, [...this.releases.values()]),
     ];
-    const revisions = new Map([...this.store].filter(([version]) => versions.includes(version)));
+    const revisions = new Map(
+      versions.flatMap((version = '') => this.store.get(version) ?? []).map((one) => [one.version, one]),
+    );
     const situation = {
-      set,
-      latest,
+      ...{ set, record, revisions },
+      ...(this.latest === undefined ? frozen({ set, record, revisions }) : { latest: this.latest }),
       releases: new Map(this.releases),
+      deleted: new Map(this.#deleted),
       fleet: server?.fleet,
-      revisions,
+      rollout: server && currentRollout(server),
+      actions: server?.list<FleetAction>('FleetAction') ?? [],
       isStale: ({ metadata }: Release) => this.stale.has(metadata.name),
       now: new Date(START + this.nowMs),
     };
     const decision = decideSet(situation);
     const { fleet, store } = decision;
     for (const revision of store) this.store.set(revision.version, revision);
+    const text = JSON.stringify(decision.record);
     const writes = [
+      ...(text === JSON.stringify(record) ? [] : [() => (this.record = JSON.parse(text) as SetRecord)]),
       ...decision.releases.map((release) => () => this.put(release)),
       ...(typeof fleet === 'object' ? [() => this.#putFleet(fleet)] : []),
       ...decision.pruning.deletions.map((release) => () => {
@@ -83,9 +95,11 @@ export class SetWorld {
         this.releases.delete(release.metadata.name);
       }),
     ];
-    for (const write of this.isKilled ? writes.slice(0, 1) : writes) write();
+    for (const write of this.isKilled ? writes.slice(0, (this.#kills++ % 2) + 1) : writes) write();
     if (this.isKilled && writes.length > 0) return true;
-    this.set = { ...set, status: setStatusOf(situation, decision) };
+    if (this.latest === undefined) return writes.length > 0;
+    this.#deleted.clear();
+    this.set = { ...set, status: setStatusOf(decision) };
     this.watcher.onStatus(this.set);
     for (const version of this.store.keys())
       if (!revisions.has(version) && !store.some((one) => one.version === version))
@@ -96,11 +110,41 @@ export class SetWorld {
   /** Lets time pass. The two controllers take turns. */
   run(ms: number): void {
     for (const end = this.nowMs + ms; this.nowMs < end;) {
-      for (let round = 0; [this.reconcile(), (this.server?.tick() ?? 0) > 0].includes(true); round += 1)
-        if (round > 500) throw new Error('the set does not settle');
+      this.settle();
       if (this.server === undefined) return;
       this.server.nowMs += 10_000;
       this.applyAll();
+    }
+  }
+
+  settle(): void {
+    for (let round = 0; [this.reconcile(), (this.server?.tick() ?? 0) > 0].includes(true); round += 1)
+      if (round > 500) throw new Error('the set does not settle');
+  }
+
+  /** A user deletes a Release. */
+  delete(name: string): void {
+    const release = this.releases.get(name);
+    if (release !== undefined && !this.isKilled) this.#deleted.set(name, release);
+    this.releases.delete(name);
+  }
+
+  /** The set is deleted with all that it owns, and is applied again. */
+  recreate(): void {
+    this.#beforeMs = this.nowMs;
+    this.server = undefined;
+    this.record = undefined;
+    this.store.clear();
+    this.set = { ...this.set, status: {} };
+  }
+
+  /** From a backup without statuses. */
+  restore(): void {
+    this.set = { ...this.set, status: {} };
+    this.server?.restoreWithoutStatus();
+    for (const [name, release] of this.releases) {
+      const uid = String((this.#ids += 1)).padStart(13, '0');
+      this.releases.set(name, { ...release, metadata: { ...release.metadata, uid }, status: {} });
     }
   }
 
@@ -157,33 +201,39 @@ export class SetWorld {
 
 class Server extends FleetServer {
   readonly #world: SetWorld;
+  #view: SetView | undefined;
 
   constructor(spec: Fleet['spec'], world: SetWorld) {
     super(spec);
     this.#world = world;
+    this.nowMs = world.nowMs;
+    this.restart();
     this.isStrict = false;
     this.maxWrites = world.isKilled ? 1 : Infinity;
   }
 
+  override tick(): number {
+    return this.syncCheckpoint() ? 1 : super.tick();
+  }
+
   protected observeMembers(): Member[] {
-    const { store, releases } = this.#world;
-    const wanted = store.get(wantedBy(this.fleet));
-    if (wanted === undefined) throw new Error(`revision ${wantedBy(this.fleet)} is not stored`);
-    const affected = affectedBy(wanted, [...releases.values()], provenBy(this.fleet, store));
-    return Array.from(affected, ([release, place]) =>
+    const { set, record, store, releases } = this.#world;
+    this.#view = record && viewOf(this.fleet, releases, { set, record, revisions: store });
+    if (this.#view === undefined) throw new Error('the revision of the Fleet is not stored');
+    this.surroundings = { ofSet: this.#view.ofSet };
+    return Array.from(this.#view.affected, ([release, place]) =>
       memberOf(release, this.fleet.spec, { ...NOTHING, ...place }),
     );
   }
 
   protected updateMember({ name }: Member, change: MemberChange): void {
-    const { store, releases } = this.#world;
-    const live = releases.get(name);
-    const patch =
-      live &&
-      SET_MEMBERS.patch(live, this.fleet.spec.members, {
-        ...change,
-        generated: store.get(change.version)?.releases.get(name),
-      });
+    const live = this.#world.releases.get(name);
+    const generated = this.#view?.content.get(name);
+    if (live === undefined && generated !== undefined) {
+      this.#world.put(created(generated, change));
+      return;
+    }
+    const patch = live && SET_MEMBERS.patch(live, this.fleet.spec.members, { ...change, generated });
     if (live === undefined || patch === undefined || 'refused' in patch)
       throw new Error(`${name} cannot get ${change.version}`);
     const [, labels, annotations, spec] = (patch.patch as { value: never }[]).map(({ value }) => value);

@@ -1,0 +1,16 @@
+import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
+
+/** The commands that take a held change on or back. */
+export function waysOut(
+  { name: set, namespace = '' }: ReleaseSet['metadata'],
+  { name, lastGood }: ApplicationRow,
+): { on: string; back?: string } {
+  const quoted = /^\w[\w./-]*$/.test(name) ? name : `'${name.replaceAll("'", String.raw`'\''`)}'`;
+  const flags = `--application ${quoted} -n ${namespace} --reason "…"`;
+  return {
+    on: `kubectl convoy fleet resume ${set} ${flags}`,
+    ...(lastGood !== undefined && {
+      back: `kubectl convoy fleet set-version ${set} ${lastGood} --expedite ${flags}`,
+    }),
+  };
+}

@@ -1,0 +1,99 @@
+import type { Release } from '../../api/release.ts';
+import { sameJson } from '../objects/value.ts';
+import { conditionOf } from '../status/conditions.ts';
+import { earlierContent } from './earlierContent.ts';
+import { accountFor, firstWaveOf } from './firstWave.ts';
+import { type Change, isHeld, isSameContent, type Ledger } from './record.ts';
+import { siteOf } from './siblings.ts';
+import { isLeftOut, nameOf, outcomeOf, type Scene } from './situation.ts';
+
+// The two ways in which content becomes good without a rollout (docs/reference/sets.md, "New sets and new clusters").
+
+/** Gives the Releases of a new account the content that is good for their application. While that is changing, they wait. */
+export function admitNewcomers(scene: Scene, ledger: Ledger): Ledger {
+  const { latest, live, applications, spec } = scene;
+  const isMissing = (one: Release): boolean => !live.has(nameOf(one)) && !ledger.good.has(nameOf(one));
+  if (!latest.releases.values().some(isMissing)) return { ...ledger, newcomers: [] };
+  const isNewcomer = newcomerTest(scene, ledger);
+  const held = new Set(ledger.changes.filter(isHeld).map(({ name }) => name));
+  const good = new Map(ledger.good);
+  const newcomers: string[] = [];
+  for (const [name, generated] of applications) {
+    const siblings = generated.filter((one) => ledger.good.has(nameOf(one)));
+    const isSettled = siblings.every((one) => isSameContent(one, good.get(nameOf(one))));
+    for (const wanted of siblings.length === 0
+      ? []
+      : generated.filter((one) => isMissing(one) && isNewcomer(one))) {
+      const content = isSettled
+        ? wanted
+        : held.has(name)
+          ? asBefore(scene, ledger, { wanted, siblings })
+          : undefined;
+      if (content !== undefined) good.set(nameOf(wanted), content);
+      // An own account is the first wave, so it takes part in the change.
+      else if (spec.ownAccounts?.includes(accountFor(scene, wanted)) !== true) newcomers.push(nameOf(wanted));
+    }
+  }
+  return { ...ledger, good, newcomers };
+}
+
+/** A Release that may take the place of an orphan is renamed, not new. Nor is one that an earlier change wants. */
+function newcomerTest(scene: Scene, { good, newcomers, changes }: Ledger): (wanted: Release) => boolean {
+  const { live, orphans, spec } = scene;
+  const accounts = new Set([...live.values(), ...good.values()].map((one) => accountFor(scene, one)));
+  const sites = new Set(orphans.map((one) => siteOf(one, spec)));
+  const planned = new Set(changes.flatMap(({ wanted }) => wanted.map(([name]) => name)));
+  const waiting = new Set(newcomers);
+  return (wanted) =>
+    waiting.has(nameOf(wanted)) ||
+    (!planned.has(nameOf(wanted)) &&
+      !accounts.has(accountFor(scene, wanted)) &&
+      !sites.has(siteOf(wanted, spec)));
+}
+
+/** The good commit may lack the files of a new account, so only siblings that read the same files can tell. */
+function asBefore(
+  { latest }: Scene,
+  { good }: Ledger,
+  { wanted, siblings }: { wanted: Release; siblings: readonly Release[] },
+): Release | undefined {
+  const filesOf = ({ spec: { content } }: Release): unknown => [content?.path, content?.helm?.valuesFiles];
+  const alike = siblings.filter((one) => sameJson(filesOf(one), filesOf(wanted)));
+  return earlierContent(wanted, alike.slice(0, 20).map(nameOf), { now: latest.releases, then: good });
+}
+
+/** Gives each install its first wave. Once the application is ready there, its content is good for all Releases. */
+export function advanceInstalls(scene: Scene, ledger: Ledger): Ledger {
+  const good = new Map(ledger.good);
+  const changes = ledger.changes.flatMap((given): Change[] => {
+    if (given.kind !== 'Install' || isHeld(given)) return [given];
+    const generated = scene.applications.get(given.name) ?? [];
+    const { canary = firstWaveOf(scene, generated, (one) => scene.live.has(nameOf(one))) } = given;
+    const change = { ...given, canary };
+    if (!isInstalled(scene, installedFirst(scene, change))) return [change];
+    for (const wanted of generated) good.set(nameOf(wanted), wanted);
+    return [];
+  });
+  return { ...ledger, good, changes };
+}
+
+/** The generated Releases in the first wave of an install. */
+export function installedFirst(scene: Scene, { name, canary }: Change): Release[] {
+  const accounts = new Set(canary);
+  return (scene.applications.get(name) ?? []).filter((one) => accounts.has(accountFor(scene, one)));
+}
+
+/** A Release that is left out or out of reach neither proves nor blocks. */
+function isInstalled({ live, isStale }: Scene, first: readonly Release[]): boolean {
+  const verdicts = first.flatMap((wanted) => {
+    const release = live.get(nameOf(wanted));
+    if (release === undefined) return false;
+    if (
+      isLeftOut(release) ||
+      conditionOf(release.status?.conditions, 'Ready')?.reason === 'ClusterUnavailable'
+    )
+      return [];
+    return isSameContent(release, wanted) && outcomeOf(release) === 'ready' && isStale?.(release) !== true;
+  });
+  return verdicts.length > 0 && !verdicts.includes(false);
+}

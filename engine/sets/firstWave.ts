@@ -1,0 +1,52 @@
+import type { Release } from '../../api/release.ts';
+import { placeOf } from '../fleet/members/member.ts';
+import { planWaves } from '../fleet/members/waves.ts';
+import { isLeftOut, nameOf, type Scene } from './situation.ts';
+
+type Places = Pick<Scene, 'set' | 'spec' | 'live'>;
+type Place = ReturnType<typeof placeOf>;
+
+/** Each decision asks several times for each Release. */
+const known = new WeakMap<Release, { wanted: Release; of: object; place: Place }>();
+
+/** The account of a Release once it has the given content. */
+export function accountFor(scene: Places, wanted: Release): string {
+  return placeFor(scene, wanted).account;
+}
+
+/**
+ * The accounts of each wave that has any, if the Fleet were to update these Releases.
+ * @param isFirst whether the account of a Release comes before the others, after the own accounts
+ */
+export function wavesOf(
+  scene: Places,
+  releases: readonly Release[],
+  isFirst: (release: Release) => boolean,
+): string[][] {
+  const placed = releases.map((wanted) => ({ ...placeFor(scene, wanted), isFirst: isFirst(wanted) }));
+  return planWaves(scene.spec, placed, ({ members }) => members.some((one) => one.isFirst))
+    .map(({ accounts }) => accounts.map(({ name }) => name))
+    .filter((accounts) => accounts.length > 0);
+}
+
+export function firstWaveOf(
+  scene: Places,
+  releases: readonly Release[],
+  isFirst: (release: Release) => boolean,
+): string[] {
+  return wavesOf(scene, releases, isFirst)[0] ?? [];
+}
+
+/** As in the Fleet, a Release that is left out comes last in its wave. */
+function placeFor({ set, spec, live }: Places, wanted: Release): Place {
+  const release = live.get(nameOf(wanted));
+  if (release === undefined) return placeOf(wanted, spec);
+  const before = known.get(release);
+  if (before?.wanted === wanted && before.of === set.spec) return before.place;
+  const place = {
+    ...placeOf(release, spec, wanted),
+    ...(isLeftOut(release) && { usage: Number.MAX_SAFE_INTEGER }),
+  };
+  known.set(release, { wanted, of: set.spec, place });
+  return place;
+}

@@ -1,0 +1,161 @@
+import type { FleetAction } from '../../api/fleet/action.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
+import { isBeingRestored } from '../fleet/state/checkpoint.ts';
+import { leavingIn } from '../revisions/revision.ts';
+import { conditionOf } from '../status/conditions.ts';
+import { hasCanary } from './changes.ts';
+import { goBack, isIn } from './goBack.ts';
+import { type Change, isHeld, isSameContent, type Ledger, type Plan, reopened } from './record.ts';
+import { outcomeOf, type Scene } from './situation.ts';
+
+// Writes into the record what the Fleet has found out, and what users have told it.
+
+const MAX_WHY = 300;
+
+export function learn(scene: Scene, ledger: Ledger): Ledger {
+  if (isFleetBusy(scene)) return ledger;
+  const ended = (scene.actions ?? []).filter(({ status }) => status?.result !== undefined);
+  const known = new Set(ledger.seen);
+  const news = ended.filter(
+    ({ metadata, status }) => status?.result === 'Done' && !known.has(metadata.uid ?? ''),
+  );
+  const decided = news.reduce((before, action) => afterAction(scene, before, action), ledger);
+  const seen = ended.flatMap(({ metadata, spec }) => (spec.verb === 'Edit' ? [] : (metadata.uid ?? '')));
+  return { ...afterRollout(scene, decided), seen };
+}
+
+/** Whether the state of the Fleet is about to change by an action or a restore, so that it says nothing now. */
+export function isFleetBusy({ fleet, actions = [] }: Scene): boolean {
+  const { reason } = conditionOf(fleet?.status?.conditions, 'Ready') ?? {};
+  if (fleet === undefined || reason === 'RevisionMissing') return false;
+  return (
+    actions.some(({ status }) => status?.result === undefined) ||
+    (isBeingRestored(fleet) && reason !== 'NoMembers')
+  );
+}
+
+function afterAction(scene: Scene, ledger: Ledger, { spec, status }: FleetAction): Ledger {
+  const { verb, application, actor = 'a user', reason } = spec;
+  const { targetVersion: target = '' } = status ?? {};
+  const whyFor = (deed: string): string => `${deed} by ${actor}: ${reason}`.slice(0, MAX_WHY);
+  const each = (isMeant: (change: Change) => boolean, next: (change: Change) => Change): Ledger => ({
+    ...ledger,
+    changes: ledger.changes.map((change) => (isMeant(change) ? next(change) : change)),
+  });
+  // Changes that wait for their turn may come from the same commit.
+  const isUnderWay = (change: Change): boolean => !isHeld(change) && change.kind !== 'Install';
+  const isHalted = (change: Change): boolean =>
+    change.isPaused === true || (change.plan === target && change.state === 'Failed');
+  // Only this decision lets another wave become the first.
+  const resumed = (change: Change): Change => ({
+    ...reopened(change),
+    canary: hasCanary(scene, change) ? change.canary : undefined,
+  });
+
+  if (verb === 'SetVersion')
+    return goBack(scene, ledger, {
+      version: spec.version ?? '',
+      application,
+      why: whyFor(`set to ${spec.version ?? ''}`),
+    });
+  if (verb === 'Pause')
+    return each(isUnderWay, (one) => ({
+      ...reopened(one),
+      state: 'Stopped',
+      why: whyFor('paused'),
+      isPaused: true,
+    }));
+  if (verb === 'Abort') {
+    const isOfUser = target === scene.fleet?.status?.hold?.version;
+    return each(
+      (one) => isUnderWay(one) || isHalted(one) || (isOfUser && one.goesBack === true),
+      (one) => ({ ...reopened(one), state: 'Stopped', why: whyFor('aborted'), release: one.release }),
+    );
+  }
+  if (verb === 'Resume' && application !== undefined)
+    return each(
+      ({ name }) => name === application,
+      (one) => ({ ...resumed(one), plan: undefined, isRetried: true }),
+    );
+  if (verb === 'Resume' || verb === 'Expedite') return each(isHalted, resumed);
+  const declared = verb === 'ClearHold' ? scene.revisions.get(target) : undefined;
+  return declared === undefined ? ledger : each((one) => isIn(one, declared.releases), resumed);
+}
+
+function afterRollout(scene: Scene, ledger: Ledger): Ledger {
+  const { rollout, fleet } = scene;
+  if (rollout === undefined) return ledger;
+  if (fleet?.status?.hold !== undefined) return afterRolloutOfUser(scene, ledger, rollout);
+  const [plan] = ledger.plans;
+  if (plan?.version !== rollout.spec.version) return ledger;
+  const { state, pause, canary } = rollout.status ?? {};
+  const open = new Set(ledger.changes.filter((change) => change.plan === plan.version && !isHeld(change)));
+  if (state === 'Completed') return open.size === 0 ? ledger : completed(scene, ledger, { plan, open });
+  const why = (pause?.message ?? 'its rollout was aborted').slice(0, MAX_WHY);
+  const blamed = state === 'Paused' && pause?.by === 'Gate' ? blame(scene, ledger, plan) : undefined;
+  const changes = ledger.changes.map((given): Change => {
+    if (!open.has(given)) return given;
+    const change = canary?.provenBy === undefined ? given : { ...given, hasPassedCanary: true };
+    if (blamed !== undefined)
+      return blamed.has(given) ? { ...change, state: 'Failed', why, release: blamed.get(given) } : change;
+    return state === 'Paused' || state === 'Aborted'
+      ? { ...change, state: 'Stopped', why, isPaused: state === 'Paused' }
+      : change;
+  });
+  return { ...ledger, changes };
+}
+
+/** The changes that a pause of the gate is about, each with its Release. If no Release stands out, it is about all. */
+function blame({ rollout, live }: Scene, { changes }: Ledger, plan: Plan): Map<Change, string | undefined> {
+  const { member, signal } = rollout?.status?.pause ?? {};
+  const own = changes.filter((change) => change.plan === plan.version);
+  const named = member?.split('/').slice(1) ?? [];
+  const unready = plan.releases.filter((name) =>
+    [live.get(name)].some((one) => one && outcomeOf(one) !== 'ready'),
+  );
+  // A member that was not updated may only have waited for one that fails.
+  const suspects = new Set(
+    named.length > 0 && (signal !== 'NotUpdated' || unready.length === 0) ? named : unready,
+  );
+  const found = own.map(
+    (change) => [change, change.wanted.find(([name]) => suspects.has(name))?.[0]] as const,
+  );
+  return new Map(
+    found.some(([, name]) => name !== undefined) ? found.filter(([, name]) => name !== undefined) : found,
+  );
+}
+
+/** The content of the changes is good now, and their orphans may go. */
+function completed(
+  { revisions, live }: Scene,
+  ledger: Ledger,
+  { plan, open }: { plan: Plan; open: ReadonlySet<Change> },
+): Ledger {
+  const names = new Set([...open].flatMap(({ wanted }) => wanted.map(([name]) => name)));
+  const good = new Map(ledger.good);
+  for (const name of plan.releases) {
+    const content = revisions.get(plan.version)?.releases.get(name);
+    if (content !== undefined && names.has(name)) good.set(name, content);
+  }
+  const removed = plan.deleted
+    .map(({ name }) => name)
+    .filter((name) => names.has(name) && leavingIn(live.get(name)) === plan.version);
+  const changes = ledger.changes.filter((change) => !open.has(change));
+  return { ...ledger, good, changes, removed: [...new Set([...ledger.removed, ...removed])] };
+}
+
+/** A revision that a user has chosen, and that was new to the Fleet, is good once it has completed. */
+function afterRolloutOfUser(
+  { revisions, live }: Scene,
+  ledger: Ledger,
+  { spec, status }: FleetRollout,
+): Ledger {
+  if (spec.completedBefore || status?.state !== 'Completed') return ledger;
+  const leaving = new Set(
+    ledger.changes.flatMap(({ goesBack, wanted }) => (goesBack === true ? wanted.map(([name]) => name) : [])),
+  );
+  const reached = [...(revisions.get(spec.version)?.releases ?? [])].filter(
+    ([name, content]) => isSameContent(content, live.get(name)) && !leaving.has(name),
+  );
+  return { ...ledger, good: new Map([...ledger.good, ...reached]) };
+}

@@ -1,0 +1,177 @@
+import type { Release } from '../../api/release.ts';
+import { stoppedBefore } from '../fleet/state/checkpoint.ts';
+import { originIn, type Revision, revisionNameOf, revisionOf } from '../revisions/revision.ts';
+import { accountFor } from './firstWave.ts';
+import { isIn } from './goBack.ts';
+import { type Change, hasSameContents, isHeld, isSameContent, type Ledger, type Plan } from './record.ts';
+import { nameOf, outcomeOf, type Scene } from './situation.ts';
+import type { Turns } from './turns.ts';
+
+// Decides when the Fleet gets another revision, and makes it.
+
+type Course = 'Running' | 'Completed' | 'PausedByUser' | 'Halted';
+
+/** How the rollout of a version stands. One that the Fleet has yet to record counts as running. */
+export function courseOf({ fleet, rollout }: Scene, version: string | undefined): Course {
+  const before = fleet && stoppedBefore(fleet);
+  const { state = before?.state, pause = before } =
+    (rollout?.spec.version === version ? rollout?.status : undefined) ?? {};
+  if (fleet?.status?.version !== version || state === undefined || state === 'Running') return 'Running';
+  if (state === 'Completed') return state;
+  return state === 'Paused' && pause?.by === 'Operator' ? 'PausedByUser' : 'Halted';
+}
+
+/** A rollout is replaced if one of its changes has ended, or another change is due. A pause of a user only ends in the first way. */
+export function needsPlan(scene: Scene, ledger: Ledger, { due }: Turns): boolean {
+  const { fleet, revisions } = scene;
+  const {
+    plans: [plan],
+    changes,
+  } = ledger;
+  if (plan === undefined || fleet === undefined || !revisions.has(plan.version))
+    return due.length > 0 || (ledger.good.size > 0 && !changes.some(({ kind }) => kind === 'Install'));
+  const { hold } = fleet.status ?? {};
+  if (hold?.declared === plan.version) return endsHold(scene, ledger, { due, version: hold.version });
+  const course = courseOf(scene, plan.version);
+  if (course === 'Completed') return due.length > 0 || isOutdated(scene, ledger, plan);
+  const own = changes.filter((change) => change.plan === plan.version && change.goesBack !== true);
+  if (own.length !== plan.changes || due.some(({ change }) => change.isRetried === true)) return true;
+  if (course === 'Running') return own.some(isHeld) || due.some(({ change }) => change.plan !== plan.version);
+  return course === 'Halted' && (due.length > 0 || own.length === 0);
+}
+
+/** While the Fleet is on its way to the revision of a user, only another content for the same Releases replaces that. */
+function endsHold(
+  scene: Scene,
+  { changes, good }: Ledger,
+  { due, version }: Pick<Turns, 'due'> & { version: string },
+): boolean {
+  const course = courseOf(scene, version);
+  if (course === 'Completed' || course === 'Halted') return due.length > 0 || !changes.some(isHeld);
+  const chosen = scene.revisions.get(version)?.releases ?? new Map<string, Release>();
+  const isOnItsWay = (wanted: Release): boolean =>
+    [scene.live.get(nameOf(wanted))].some(
+      (one) => one && (revisionNameOf(one) === version || !isSameContent(one, good.get(nameOf(one)))),
+    );
+  return (
+    chosen.size === 0 ||
+    due.some(({ change, releases }) => !isIn(change, chosen) && releases.some(isOnItsWay))
+  );
+}
+
+/** Whether a completed rollout no longer describes the Releases, so that the Fleet would report them as diverged. */
+function isOutdated(
+  { revisions, latest, live }: Scene,
+  { good }: Ledger,
+  { version, releases, deleted }: Plan,
+): boolean {
+  const content = revisions.get(version)?.releases;
+  return (
+    releases.some(
+      (name) => latest.releases.has(name) && !isSameContent(good.get(name), content?.get(name)),
+    ) ||
+    deleted.some(({ name }) => latest.releases.has(name)) ||
+    (releases.length + deleted.length === 0 && good.keys().some((name) => live.has(name)))
+  );
+}
+
+/** A Release that is no longer generated does not get the revision. One that has it stays in the gate. */
+export function withoutOrphans({ latest, live, revisions }: Scene, plan: Plan): Plan {
+  const content = revisions.get(plan.version)?.releases;
+  const releases = plan.releases.filter(
+    (name) => latest.releases.has(name) || isSameContent(live.get(name), content?.get(name)),
+  );
+  return { ...plan, releases };
+}
+
+/** Plans the next rollout. Its revision is the good content with the changes that are due, so it has nothing that is held. */
+export function nextPlan(
+  scene: Scene,
+  ledger: Ledger,
+  { due, canary }: Turns,
+  base: Revision,
+): { ledger: Ledger; revision: Revision } {
+  const { live, fleet } = scene;
+  const updates = due.filter(({ change }) => change.kind !== 'Deletion');
+  const updated = updates.flatMap(({ releases }) => releases);
+  const deleted = due
+    .filter(({ change }) => change.kind === 'Deletion')
+    .flatMap(({ change, releases }) =>
+      releases.map(({ metadata: { name, labels = {} } }) => ({ name, change: change.name, labels })),
+    );
+  const content = new Map([...ledger.good, ...updated.map((one) => [nameOf(one), one] as const)]);
+  for (const { name } of deleted) content.delete(name);
+  const created = updated.map(nameOf).filter((name) => !live.has(name));
+  const isGood = deleted.length === 0 && hasSameContents(content, ledger.good);
+  const revision = named(scene, content, {
+    origin:
+      scene.latest.origins.get(updated[0]?.metadata.name ?? '') ??
+      (due.length === 0 ? originIn(base.version) : firstOrigin(scene)),
+    earlier:
+      created.length + deleted.length === 0
+        ? [...(isGood ? [base.version] : []), ...(fleet?.status?.completedVersions ?? [])]
+        : [],
+    // The Fleet only begins a rollout for another version.
+    taken: [
+      ledger.plans[0]?.version,
+      fleet?.spec.version,
+      due.length === 0 && courseOf(scene, fleet?.status?.version) === 'Completed'
+        ? undefined
+        : fleet?.status?.version,
+    ],
+  });
+  const hasFailed = (name: string): boolean =>
+    [live.get(name)].some((one) => one && outcomeOf(one) === 'failed');
+  const plan: Plan = {
+    ...{ version: revision.version, changes: due.length, isGood, created, deleted, canary },
+    base: base.releases.size === 0 ? undefined : base.version,
+    releases:
+      due.length > 0
+        ? updated.map(nameOf)
+        : [...content].flatMap(([name, one]) => (isSameContent(one, live.get(name)) ? name : [])),
+    retried: updates.flatMap(({ change, releases }) =>
+      change.isRetried === true ? releases.map(nameOf).filter(hasFailed) : [],
+    ),
+  };
+  const turns = new Map(due.map(({ change, releases }) => [change, releases]));
+  const accounts = new Set(canary);
+  const changes = ledger.changes.map((change): Change => {
+    const releases = turns.get(change);
+    // A pause ends with its rollout, but what it has stopped stays so.
+    if (releases === undefined) return { ...change, plan: undefined, isPaused: undefined };
+    const needsProof =
+      change.kind === 'Content' && releases.some((one) => !isSameContent(one, ledger.good.get(nameOf(one))));
+    const first = [...new Set(releases.map((one) => accountFor(scene, one)))].filter((one) =>
+      accounts.has(one),
+    );
+    return { ...change, plan: plan.version, isRetried: undefined, canary: needsProof ? first : undefined };
+  });
+  const followed = ledger.plans.filter(
+    ({ version }) => version === fleet?.status?.version && version !== plan.version,
+  );
+  return { revision, ledger: { ...ledger, changes, plans: [plan, ...followed] } };
+}
+
+/** A revert gets the name of its earlier revision. A name that is taken gets a number, as in `4e8d206_2-1a2b3c4d5e6f`. */
+function named(
+  { revisions, fleet }: Scene,
+  content: Revision['releases'],
+  {
+    origin,
+    earlier,
+    taken,
+  }: { origin: string; earlier: readonly string[]; taken: readonly (string | undefined)[] },
+): Revision {
+  const same = earlier
+    .flatMap((version) => revisions.get(version) ?? [])
+    .find(({ version, releases }) => !taken.includes(version) && hasSameContents(releases, content));
+  const used = new Set([...taken, ...(fleet?.status?.completedVersions ?? [])]);
+  let revision = same ?? revisionOf(content, origin);
+  for (let count = 2; same === undefined && used.has(revision.version); count++)
+    revision = revisionOf(content, `${origin.slice(0, 90)}_${count}`);
+  return revision;
+}
+
+export function firstOrigin({ latest }: Pick<Scene, 'latest'>): string {
+  return latest.origins.values().next().value ?? 'empty';
+}

@@ -1,0 +1,126 @@
+import { FLEET_HOLD, SET_LABEL } from '../../api/annotations.ts';
+import type { ReadyReason } from '../../api/conditions.ts';
+import type { FleetAction } from '../../api/fleet/action.ts';
+import type { Fleet, FleetSpec } from '../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
+import { API_VERSION } from '../../api/group.ts';
+import { labelValue } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { isOfSet, type Revision } from '../revisions/revision.ts';
+import { conditionOf } from '../status/conditions.ts';
+import { standingOf } from '../summary/standing.ts';
+import { applicationsIn } from './applications.ts';
+import type { SetRecord } from './record.ts';
+
+// What a set decides from.
+
+/** The stored revisions of a set, by version. */
+export type Revisions = ReadonlyMap<string, Revision>;
+
+/** What the generators and the template give now. */
+export interface Latest {
+  releases: Revision['releases'];
+  /** What people know the version of a Release by, by its name. */
+  origins: ReadonlyMap<string, string>;
+  /** That of the first generator with a Git source. */
+  commit?: string | undefined;
+  /** Paths that a generator cannot read, and that may hold more elements. */
+  unread?: readonly string[];
+  /** What generators have read from Secrets. No message may quote it. */
+  secrets?: readonly string[];
+}
+
+export interface SetSituation {
+  set: ReleaseSet;
+  latest: Latest;
+  /** The set is suspended or cannot be expanded, and `latest` is what it gave last. It only carries out the decisions of users. */
+  isFrozen?: boolean;
+  /** The Releases in its namespace, by name. */
+  releases: ReadonlyMap<string, Release>;
+  /** Releases that this controller has seen go, as they were last. */
+  deleted?: ReadonlyMap<string, Release>;
+  /** The Fleet of its name, with its current rollout, and its actions from the oldest on. */
+  fleet: Fleet | undefined;
+  rollout?: FleetRollout | undefined;
+  actions?: readonly FleetAction[];
+  record?: SetRecord | undefined;
+  revisions: Revisions;
+  /** Whether the status of a Release may be behind its objects, as after a restart. */
+  isStale?: (release: Release) => boolean;
+  now: Date;
+}
+
+/** Stands in for the expansion of a set that is suspended or cannot be expanded. */
+export function frozen({
+  set,
+  record,
+  revisions,
+}: Pick<SetSituation, 'set' | 'record' | 'revisions'>): Pick<SetSituation, 'latest' | 'isFrozen'> {
+  const last = revisions.get(set.status?.generated ?? '') ?? revisions.get(record?.good ?? '');
+  return { isFrozen: true, latest: { releases: last?.releases ?? new Map(), origins: new Map() } };
+}
+
+/** The situation, sorted once for all steps. */
+export interface Scene extends SetSituation {
+  /** The spec of the Fleet, without a version. */
+  spec: FleetSpec;
+  /** The Releases of the set that exist: `members` are still generated, and `orphans` are not. */
+  live: ReadonlyMap<string, Release>;
+  members: readonly Release[];
+  orphans: readonly Release[];
+  /** The generated Releases by application. */
+  applications: ReadonlyMap<string, readonly Release[]>;
+}
+
+export function sceneOf(situation: SetSituation): Scene {
+  const { set, latest, releases } = situation;
+  const own = [...releases.values()].filter((release) => isOfSet(release, set.metadata.name));
+  return {
+    ...situation,
+    spec: fleetSpecOf(set),
+    live: new Map(own.map((release) => [nameOf(release), release])),
+    members: own.filter((release) => latest.releases.has(nameOf(release))),
+    orphans: own.filter((release) => !latest.releases.has(nameOf(release))),
+    applications: Map.groupBy(latest.releases.values(), applicationsIn(latest.releases)),
+  };
+}
+
+export function fleetSpecOf({
+  metadata: { name },
+  spec: { fleet, serviceAccountName },
+}: ReleaseSet): FleetSpec {
+  const selector = { matchLabels: { [SET_LABEL]: labelValue(name) } };
+  return {
+    ...fleet,
+    ...(serviceAccountName !== undefined && { serviceAccountName }),
+    members: { apiVersion: API_VERSION, kind: 'Release', selector, releaseSet: name },
+  };
+}
+
+export function isOwnFleet({ spec }: Fleet, { metadata }: ReleaseSet): boolean {
+  return spec.members.releaseSet === metadata.name;
+}
+
+export function nameOf({ metadata }: Release): string {
+  return metadata.name;
+}
+
+/** Whether a Fleet does not write the Release. Only the status says that a paused Cluster suspends it. */
+export function isLeftOut({ metadata, spec, status }: Release): boolean {
+  return (
+    spec.suspend === true ||
+    spec.pin !== undefined ||
+    metadata.annotations?.[FLEET_HOLD] !== undefined ||
+    conditionOf(status?.conditions, 'Ready')?.reason === 'Suspended'
+  );
+}
+
+/** What a Release says about its present spec. */
+export function outcomeOf(release: Release): 'ready' | 'failed' | 'progressing' {
+  const ready = conditionOf(release.status?.conditions, 'Ready');
+  if (ready === undefined || ready.observedGeneration !== release.metadata.generation) return 'progressing';
+  const { state } = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
+  if (['Failed', 'RolledBack', 'Degraded'].includes(state)) return 'failed';
+  return ready.status === 'True' ? 'ready' : 'progressing';
+}

@@ -1,0 +1,182 @@
+import { FLEET_DEFAULTS } from '../../api/limits.ts';
+import type { Release } from '../../api/release.ts';
+import { dependenciesOf } from '../waves/dependencies.ts';
+import { affectedIn } from './changes.ts';
+import { accountFor, firstWaveOf, wavesOf } from './firstWave.ts';
+import { isProtected, type Pruning } from './prune.ts';
+import { type Change, isHeld, isSameContent, type Ledger } from './record.ts';
+import { siteOf } from './siblings.ts';
+import { isLeftOut, nameOf, type Scene } from './situation.ts';
+
+// Chooses the open changes that the next rollout can have (docs/reference/sets.md, "Which changes share a rollout").
+
+export interface Turn {
+  change: Change;
+  /** Its Releases in that rollout: as they will be, or for a deletion as they were. */
+  releases: readonly Release[];
+}
+
+export interface Turns {
+  due: Turn[];
+  /** The accounts of their first wave. */
+  canary: string[];
+  /** Why each of the other open changes waits, by its name. */
+  waiting: Map<string, string>;
+}
+
+export function chooseTurns(scene: Scene, ledger: Ledger, pruning: Pruning): Turns {
+  const waiting = behindHeld(scene, ledger);
+  const isAffected = affectedIn(scene, ledger);
+  const unapproved = new Set(
+    scene.orphans.filter((one) => pruning.unapproved.has(nameOf(one))).map((one) => siteOf(one, scene.spec)),
+  );
+  let due = ledger.changes.flatMap((change): Turn[] => {
+    if (isHeld(change) || change.kind === 'Install' || waiting.has(change.name)) return [];
+    if (change.kind === 'Deletion')
+      return [
+        {
+          change,
+          releases: change.wanted.flatMap(([name]) => scene.live.get(name) ?? ledger.good.get(name) ?? []),
+        },
+      ];
+    const releases = (scene.applications.get(change.name) ?? []).filter(isAffected);
+    // After a rename, the new Release would fail for as long as the old one has its objects.
+    if (releases.some((one) => !scene.live.has(nameOf(one)) && unapproved.has(siteOf(one, scene.spec))))
+      waiting.set(change.name, 'it may replace Releases whose deletion needs an approval');
+    return releases.length === 0 || waiting.has(change.name) ? [] : [{ change, releases }];
+  });
+  // With fewer accounts, a percentage takes fewer of them.
+  for (;;) {
+    const updated = new Set(due.flatMap(({ releases }) => releases.map(nameOf)));
+    due = due.flatMap((turn) => {
+      const free = turn.change.kind === 'Deletion' ? deletable(scene, turn, { pruning, updated }) : turn;
+      if (typeof free === 'string') waiting.set(turn.change.name, free);
+      return typeof free === 'string' ? [] : free;
+    });
+    const { canary, proving } = withCanary(scene, ledger, due);
+    if (proving.length === due.length) return { due, canary, waiting };
+    const chosen = new Set(proving);
+    for (const turn of due)
+      if (!chosen.has(turn))
+        waiting.set(turn.change.name, 'it has another first wave than the changes before it');
+    due = proving;
+  }
+}
+
+/** The first wave of a rollout with all these changes, and those of them that it can prove. A first wave that a change has had stays. */
+function withCanary(
+  scene: Scene,
+  { good }: Ledger,
+  turns: readonly Turn[],
+): { canary: string[]; proving: Turn[] } {
+  const { live } = scene;
+  const tried = new Set(
+    turns.flatMap(({ change: { kind, canary }, releases }) => {
+      const accounts = canary && new Set(canary);
+      return releases.filter((one) => {
+        const release = live.get(nameOf(one));
+        if (kind === 'Deletion') return release === undefined;
+        return (
+          accounts?.has(accountFor(scene, one)) ??
+          (release !== undefined && !isSameContent(release, good.get(nameOf(one))))
+        );
+      });
+    }),
+  );
+  const canary = firstWaveOf(
+    scene,
+    turns.flatMap(({ releases }) => releases),
+    (one) => tried.has(one),
+  );
+  const accounts = new Set(canary);
+  const firstOf = ({ releases }: Turn): Release[] =>
+    releases.filter((one) => accounts.has(accountFor(scene, one)));
+  const isUnmoved = (turn: Turn): boolean =>
+    firstOf(turn).some((one) => tried.has(one)) || !turn.releases.some((one) => tried.has(one));
+  const isActive = (turn: Turn): boolean =>
+    firstOf(turn).some((one) => !isLeftOut(live.get(nameOf(one)) ?? one));
+  // If no canary is active, the Fleet pauses, and says why.
+  const preferring = (all: Turn[], test: (turn: Turn) => boolean): Turn[] =>
+    all.some(test) ? all.filter(test) : all;
+  const present = turns.filter((turn) => firstOf(turn).length > 0);
+  return { canary, proving: preferring(preferring(present, isUnmoved), isActive) };
+}
+
+/** A deletion without the orphans that cannot go in this rollout. @returns why it waits, if one of its first wave cannot */
+function deletable(
+  scene: Scene,
+  { change, releases }: Turn,
+  { pruning, updated }: { pruning: Pruning; updated: ReadonlySet<string> },
+): Turn | string {
+  const exists = (one: Release): boolean =>
+    [scene.live.get(nameOf(one))].some((live) => live && live.metadata.deletionTimestamp === undefined);
+  const obstacleTo = (orphan: Release): string | undefined => {
+    const name = nameOf(orphan);
+    if (!exists(orphan)) return undefined;
+    if (isProtected(orphan)) return `${name} is pinned, suspended or protected`;
+    if (pruning.unapproved.has(name)) return 'it needs an approval';
+    const heir = pruning.heirs.get(name)?.find((one) => !updated.has(one));
+    return heir && `${heir} may take over objects of ${name}`;
+  };
+  const canary = new Set(firstWaveOf(scene, releases, (one) => !exists(one)));
+  const blocked = releases.filter((one) => obstacleTo(one) !== undefined);
+  const free = releases.filter((one) => obstacleTo(one) === undefined);
+  const first =
+    blocked.find((one) => canary.has(accountFor(scene, one))) ?? (free.some(exists) ? undefined : blocked[0]);
+  return (
+    (first && obstacleTo(first)) ?? (free.some(exists) ? { change, releases: free } : 'its Releases are gone')
+  );
+}
+
+/** The applications that wait because another one is held, with the reason. */
+function behindHeld(scene: Scene, { changes }: Ledger): Map<string, string> {
+  const waiting = new Map<string, string>();
+  const contents = changes.filter(({ kind }) => kind !== 'Deletion');
+  const held = contents.filter(isHeld).map(({ name }) => name);
+  if (held.length === 0) return waiting;
+  const open = contents.filter((change) => !isHeld(change)).map(({ name }) => name);
+  const releasesOf = (name: string): readonly Release[] => scene.applications.get(name) ?? [];
+  const needs = open.flatMap((name) =>
+    releasesOf(name)
+      .flatMap(dependenciesOf)
+      .map(({ key }) => ({ name, key })),
+  );
+  const dependents = Map.groupBy(needs, ({ key }) => key);
+  const blocking = new Set(held);
+  // The loop also visits what it adds.
+  for (const first of blocking)
+    for (const { name } of releasesOf(first).flatMap(
+      ({ metadata }) => dependents.get(`${metadata.namespace ?? ''}/${metadata.name}`) ?? [],
+    )) {
+      if (!blocking.has(name)) waiting.set(name, `it depends on ${first}`);
+      blocking.add(name);
+    }
+  return new Map([...laterStages(scene, { held, open }), ...waiting]);
+}
+
+/** Folders such as `shop-staging` and `shop-prod` are guessed to be two applications, but a failure of the first is a warning for the second. */
+function laterStages(
+  scene: Scene,
+  { held, open }: Record<'held' | 'open', readonly string[]>,
+): [string, string][] {
+  const { set, spec, latest, applications } = scene;
+  const all = [...latest.releases.values()];
+  const hasAccounts = all.some(
+    ({ metadata }) => metadata.labels?.[spec.accountLabel ?? FLEET_DEFAULTS.accountLabel] !== undefined,
+  );
+  if (set.spec.application !== undefined || !hasAccounts || open.length === 0) return [];
+  const numbers = new Map(
+    wavesOf(scene, all, () => false).flatMap((accounts, wave) => accounts.map((one) => [one, wave] as const)),
+  );
+  const wavesWith = (name: string): number[] =>
+    (applications.get(name) ?? []).map((one) => numbers.get(accountFor(scene, one)) ?? 0);
+  const [first] = held
+    .map((name) => ({ name, last: Math.max(...wavesWith(name)) }))
+    .sort((a, b) => a.last - b.last);
+  return open
+    .filter((name) => first !== undefined && Math.min(...wavesWith(name)) > first.last)
+    .map((name) => [
+      name,
+      `it may be a later stage of ${first?.name ?? ''}; if it is not, set spec.application`,
+    ]);
+}

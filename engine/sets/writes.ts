@@ -1,0 +1,92 @@
+import type { Release } from '../../api/release.ts';
+import { withSync } from '../members/set.ts';
+import { digestOf, isEdited, type Revision, revisionNameOf, written } from '../revisions/revision.ts';
+import { installedFirst } from './arrivals.ts';
+import { withLiveCommits } from './lostCommits.ts';
+import { isActive } from '../fleet/state/situation.ts';
+import { isHeld, isSameContent, type Ledger } from './record.ts';
+import { isLeftOut, nameOf, type Scene } from './situation.ts';
+
+// What the set writes itself, beside its Fleet. None of it needs a proof: it is good content, or content that the Release has had, or the
+// first wave of an install.
+
+interface Sources {
+  generated: Revision;
+  good: Revision;
+}
+
+export function directWrites(scene: Scene, ledger: Ledger, sources: Sources): Release[] {
+  const { live, latest, fleet, isFrozen = false } = scene;
+  const namesIn = (test: (change: Ledger['changes'][number]) => boolean): Set<string> =>
+    new Set(ledger.changes.filter(test).flatMap(({ wanted }) => wanted.map(([name]) => name)));
+  const goingBack = namesIn(({ goesBack }) => goesBack === true);
+  const installing = new Set(
+    ledger.changes.flatMap((one) =>
+      one.kind === 'Install' && !isHeld(one) ? installedFirst(scene, one).map(nameOf) : [],
+    ),
+  );
+  const { hold } = fleet?.status ?? {};
+  const isFleetGoingBack =
+    hold !== undefined && (scene.rollout?.status?.state === undefined || isActive(scene.rollout));
+
+  const writeFor = (name: string): Release[] => {
+    const [release, wanted, good] = [live.get(name), latest.releases.get(name), ledger.good.get(name)];
+    const give = (content: Release | undefined): Release[] => given(scene, sources, { release, content });
+    if (release?.metadata.deletionTimestamp !== undefined) return [];
+    const takes = (content: Release | undefined): boolean =>
+      content !== undefined &&
+      release !== undefined &&
+      !isLeftOut(release) &&
+      !isSameContent(release, content);
+    if (goingBack.has(name) && !isFleetGoingBack && takes(good)) return give(good);
+    if (isFrozen || wanted === undefined) return [];
+    if (installing.has(name) && (release === undefined || takes(wanted))) return give(wanted);
+    if (release === undefined)
+      return give(
+        (goingBack.has(name) ? undefined : storedFor(scene, scene.deleted?.get(name), good)) ?? good,
+      );
+    return digestOf(release) === undefined && takes(good) ? give(good) : corrected(scene, release, good);
+  };
+  return [...new Set([...latest.releases.keys(), ...goingBack])].flatMap(writeFor);
+}
+
+/** The Release with a content, under the name of a revision that has it. In manual mode, it needs a request, as from the Fleet. */
+function given(
+  { revisions, now }: Scene,
+  { generated, good }: Sources,
+  { release, content }: Record<'release' | 'content', Release | undefined>,
+): Release[] {
+  if (content === undefined) return [];
+  const name = nameOf(content);
+  const from =
+    [generated, good, ...revisions.values()].find(({ releases }) =>
+      isSameContent(releases.get(name), content),
+    ) ?? good;
+  const next = written(release, from.releases.get(name) ?? content, from.version);
+  return [
+    next.spec.syncPolicy?.mode === 'Manual'
+      ? withSync({ ...release, ...next }, { id: `set-${now.getTime()}`, isForced: false })
+      : next,
+  ];
+}
+
+/** The content that a Release has, without the edits of others. */
+function storedFor(
+  { revisions, latest }: Scene,
+  release: Release | undefined,
+  good: Release | undefined,
+): Release | undefined {
+  if (release === undefined) return undefined;
+  const name = nameOf(release);
+  const own = revisions.get(revisionNameOf(release) ?? '')?.releases.get(name);
+  return [own, good, latest.releases.get(name)].find((one) => isSameContent(one, release));
+}
+
+/** Undoes an edit by hand with what the member has, whatever the set wants now. */
+export function corrected(scene: Scene, member: Release, good?: Release): Release[] {
+  const same = [scene.latest.releases.get(nameOf(member))].find((wanted) => isSameContent(wanted, member));
+  const stored = storedFor(scene, member, good);
+  const own = stored && withLiveCommits(stored, member, same);
+  if (own === undefined || member.metadata.deletionTimestamp !== undefined) return [];
+  return isEdited(member, own) ? [written(member, own, revisionNameOf(member) ?? '')] : [];
+}

@@ -1,0 +1,101 @@
+import { API_VERSION, RESOURCES } from '../../api/group.ts';
+import { storeKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
+import { causesIn } from '../../client/fleet/causes.ts';
+import type { Causes } from '../../client/fleet/read.ts';
+import type { Session } from '../../client/session/session.ts';
+import { culpritsOf, readSet, type SetState } from '../../client/sets/read.ts';
+import { waysOut } from '../../client/sets/waysOut.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import type { WhyRequest } from '../../client/why/readWhy.ts';
+import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
+import { field, joinSections, type Page, paragraph, section } from '../page/page.ts';
+import { verdict } from './pages.ts';
+
+const NAMED = 20;
+/** Reading the pods of a Release takes several requests. */
+const WITH_PODS = 5;
+
+export interface SetWhy extends SetState {
+  causes: Causes;
+}
+
+/** Adds why the pods of the first Releases fail. */
+export async function withCauses(session: Session, state: SetState, request: WhyRequest): Promise<SetWhy> {
+  const keys = notReady(state).slice(0, WITH_PODS).map(storeKey);
+  return {
+    ...state,
+    causes: await causesIn(session, { keys, members: { apiVersion: API_VERSION, kind: 'Release' } }, request),
+  };
+}
+
+/** Those that have stopped a rollout come first. */
+function notReady({ set, releases }: SetState): Release[] {
+  const culprits = culpritsOf(set);
+  const rankOf = ({ metadata }: Release): number => Number(!culprits.has(metadata.name));
+  return releases.filter((one) => readinessOf(one).status !== 'True').sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** The page of `set why`: what the set waits for, why Releases are not ready, and what to do about each held change. */
+export function setWhyPage(state: SetWhy, page: Page): string[] {
+  return joinSections([
+    verdict(state.set, page, 'why'),
+    section(page, 'Not ready', notReadyLines(state, page)),
+    heldLines(state, page),
+  ]);
+}
+
+/** That page for `fleet why`, if the set holds a change. */
+export async function heldInSet(
+  session: Session,
+  name: string,
+  { request, page }: { request: WhyRequest; page: Page },
+): Promise<string[]> {
+  const reading = session.client.get<ReleaseSet>(RESOURCES.ReleaseSet, {
+    namespace: session.namespace,
+    name,
+  });
+  const set = await reading.catch(unless(isNotFound, isForbidden));
+  if (set?.status?.applications?.some(({ isHeld }) => isHeld === true) !== true) return [];
+  return setWhyPage(await withCauses(session, await readSet(session, name, request.warn), request), page);
+}
+
+function notReadyLines(state: SetWhy, page: Page): string[] {
+  const all = notReady(state);
+  const wide = { ...page, width: Infinity };
+  return [
+    ...all
+      .slice(0, NAMED)
+      .flatMap((one) => [
+        ...paragraph(page, `${one.metadata.name}: ${readinessOf(one).reason}: ${readinessOf(one).summary}`),
+        ...(state.causes.get(storeKey(one)) ?? []).flatMap((line) =>
+          paragraph(line.startsWith('kubectl') ? wide : page, line, '    '),
+        ),
+      ]),
+    ...(all.length > NAMED ? paragraph(page, `and ${all.length - NAMED} more`) : []),
+    ...all
+      .slice(0, 1)
+      .flatMap(({ metadata: { name, namespace = '' } }) =>
+        paragraph(wide, `kubectl convoy release why ${name} -n ${namespace}`),
+      ),
+  ];
+}
+
+function heldLines({ set }: SetState, page: Page): string[] {
+  const wide = { ...page, width: Infinity };
+  const linesOf = (row: ApplicationRow): string[] => {
+    const { on, back } = waysOut(set.metadata, row);
+    return section(
+      page,
+      `${row.name} ${row.state === 'Failed' ? 'has failed' : 'is stopped'}: correct or revert it in the source, or decide`,
+      [...field(wide, 'Try again', on), ...field(wide, 'Go back', back)],
+    );
+  };
+  return joinSections(
+    (set.status?.applications ?? [])
+      .filter(({ isHeld }) => isHeld === true)
+      .slice(0, NAMED)
+      .map(linesOf),
+  );
+}
