@@ -27,6 +27,9 @@ export const SYNC = `${PREFIX}sync`;
 /** @public */
 export const SYNC_REQUESTED_BY = `${PREFIX}sync-requested-by`;
 
+/** The last command that has changed a Release; see api/command.ts. */
+export const COMMAND = `${PREFIX}command`;
+
 /** The waiting objects that `release prune` has released for deletion, and who ran it. */
 export const PRUNE_CONFIRMED = `${PREFIX}prune-confirmed`;
 export const PRUNE_CONFIRMED_BY = `${PREFIX}prune-confirmed-by`;
@@ -212,6 +215,12 @@ const ON_RELEASES: readonly Row[] = [
     values: '"true"',
     meaning:
       'removes a Release even if its objects cannot be deleted; an event lists the objects left behind',
+  },
+  {
+    name: COMMAND,
+    values: 'JSON',
+    meaning:
+      'who ran the last `apply` or `rollback` that changed the Release, and when; set by these commands',
   },
   {
     name: ROLLBACK_PIN,

@@ -101,7 +101,7 @@ const helm = object('How the chart is rendered.', {
         ),
         literal: flag('With targetPath: the value is a text, whatever it contains.'),
       }),
-      { maxItems: 32 },
+      { maxItems: 128 },
     ),
   ),
   postRenderers: optional(

@@ -27,6 +27,10 @@ export interface Post {
   body: object;
   /** An answer that only says that the receiver knows this already. */
   known?: { status: number; text: string };
+  /** How many of them the receiver takes from one token. */
+  perMinute?: number;
+  /** For the status of a commit: where the host lists those that it has, and how this one would appear there. */
+  listed?: { path: string; name: string; state: string };
 }
 
 /** A format announces events, or keeps the status of commits. */
@@ -34,6 +38,8 @@ export interface FormatRules {
   event?: (message: Message) => Post;
   commit?: (status: CommitStatus, to: { context: string; token: string }) => Post;
 }
+
+const PENDING = 'It waits, or is being rolled out.';
 
 const linesOf = (text: string): string[] => text.split('\n').map(withoutControls);
 
@@ -66,6 +72,8 @@ export const FORMATS = {
       return {
         path: `/statuses/${commit}`,
         headers: { authorization: `Bearer ${token}` },
+        perMinute: 80,
+        listed: { path: `/commits/${commit}/status`, name: context, state: states[state] },
         // It rejects characters of four bytes, such as emoji.
         body: {
           state: states[state],
@@ -81,8 +89,13 @@ export const FORMATS = {
       return {
         path: `/statuses/${commit}`,
         headers: { 'private-token': token },
-        body: { state: states[state], name: context, description },
-        // It refuses to go from running to running.
+        body: {
+          state: states[state],
+          name: context,
+          description: state === 'Pending' ? PENDING : description,
+        },
+        listed: { path: `/repository/commits/${commit}/statuses`, name: context, state: states[state] },
+        // It refuses to go from running to running, so the first description stays until the end.
         ...(state === 'Pending' && { known: { status: 400, text: 'Cannot transition status' } }),
       };
     },

@@ -41,6 +41,7 @@ import {
   time,
 } from './schema.ts';
 import { waveNumber } from './wave.ts';
+import { MAX_COMMAND_TEXT, MAX_VALUES_TEXT } from './command.ts';
 
 const ROLLOUT_STATES = ['Progressing', 'Succeeded', 'Failed', 'RolledBack'] as const;
 const HOOK_STATES = ['Pending', 'Running', 'Succeeded', 'Failed', 'Skipped'] as const;
@@ -219,6 +220,19 @@ const historyEntry = object('A render that was applied.', {
   revision: revision(),
   appliedAt: time('When the render was applied.'),
   by: optional(actor('The user who requested the sync.')),
+  command: optional(
+    object('What the `apply` that made this version has said about itself.', {
+      generation: integer('The generation that it has written.'),
+      by: optional(string('Its user.', MAX_COMMAND_TEXT)),
+      input: optional(string('The chart with its version, and the commit of local files.', MAX_COMMAND_TEXT)),
+    }),
+  ),
+  values: optional(
+    string(
+      'Only for Releases of `apply`: the fields of spec.content.helm that had or named its values, as JSON.',
+      MAX_VALUES_TEXT,
+    ),
+  ),
 });
 
 const unfinished = object('A render that reached the cluster, and did not succeed.', {

@@ -29,7 +29,7 @@ const ROWS: readonly Row[] = [
   ['hist', HISTORY],
   ['rollback', ROLLBACK],
   ['get manifest', RENDER],
-  ['get values', ['release get NAME -o yaml']],
+  ['get values', ['release history NAME show NUMBER --show-values']],
   ['diff upgrade', DIFF],
   ['repo', ['apply NAME --chart URL/CHART']],
   ['get clusters', ['cluster get']],
@@ -80,7 +80,7 @@ const TOOLS: readonly string[] = ['helm', 'flux', 'argocd'];
 
 /** Flags of the other tools that have no value. The parser would take the word after an unknown flag for its value. */
 export const OTHER_SWITCHES: readonly string[] = [
-  ...['install', 'i', 'atomic', 'debug', 'devel', 'generate-name', 'g', 'cleanup-on-fail'],
+  ...['install', 'i', 'debug', 'devel', 'generate-name', 'g', 'cleanup-on-fail'],
   ...['rollback-on-failure', 'take-ownership', 'server-side', 'force-conflicts', 'recursive', 'R'],
   ...['keep-history', 'no-hooks', 'wait-for-jobs', 'with-source', 'verbose', 'grpc-web', 'core', 'insecure'],
 ];
@@ -89,13 +89,12 @@ export const OTHER_SWITCHES: readonly string[] = [
 const SAME_FLAGS: Readonly<Record<string, Readonly<Record<string, FlagName | null>>>> = {
   apply: {
     ...{
-      atomic: 'rollback',
       'take-ownership': 'force',
-      'rollback-on-failure': 'rollback',
+      'rollback-on-failure': 'atomic',
       k: 'filename',
       kustomize: 'filename',
     },
-    ...{ install: null, i: null, wait: null, 'wait-for-jobs': null },
+    ...{ install: null, i: null, 'wait-for-jobs': null },
     ...{ 'server-side': null, 'force-conflicts': null, recursive: null, R: null },
   },
   rollback: { wait: null, 'wait-for-jobs': null },

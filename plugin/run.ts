@@ -3,6 +3,7 @@ import type { Io } from './cli/io.ts';
 import { paintFor } from './cli/paint.ts';
 import { printProblem } from './cli/problemLines.ts';
 import { commandLine } from './commandLine.ts';
+import { OWN_MACHINE } from '../runtime/program/ownMachine.ts';
 
 /** The first argument that kubectl_complete-convoy passes, named like the hidden command of cobra. */
 const COMPLETE = '__complete';
@@ -24,6 +25,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     }
     const { name, words } = found;
     const flags = readFlags(found.parsed, found.verb.flags);
+    const { PATH, HOME } = io.env;
+    // The files of a pull request are not the user's own.
+    OWN_MACHINE.shell =
+      flags.base === undefined ? { env: io.env, cwd: '.' } : { env: { PATH, HOME }, cwd: undefined };
     const command = await found.verb.load();
     return await command({ io, flags, name, words, paint: paintFor(io, flags.color), width });
   } catch (error) {

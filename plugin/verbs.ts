@@ -73,13 +73,17 @@ export const VERBS: readonly Verb[] = [
       ...['chart', 'version', 'git', 'path', 'branch', 'type', 'secret-ref', 'sops-secret', 'remote'],
       ...['health', 'deadline', 'stable-for', 'rollback', 'prune', 'create-namespace'],
       ...['compatibility', 'delete-hooks', 'allow-empty'],
+      ...['wait', 'atomic', 'rerender', 'yes'],
       ...['retry', 'force', 'timeout', 'dry-run', 'output'],
     ] as const,
     flagTexts: {
       filename: 'Manifests, a folder, a kustomization, a chart, Releases, or - for stdin; repeatable',
       version: 'Version of the chart, or tag in Git; also a range such as 6.x',
       force: 'Also change a Release that Git, another Release or another tool manages',
-      timeout: 'Give up after this time (default 10m, or twice the deadline)',
+      timeout:
+        'Give up after this time (default 10m, or twice the deadline); with --wait or --atomic, the deadline',
+      wait: 'As in helm: check health, even if the Release has that switched off',
+      yes: 'Do not ask before data is deleted',
       'dry-run': 'Show what would change, and change nothing',
       output: 'yaml, json: print a Release with --chart or --git, and change nothing',
     },
@@ -207,7 +211,7 @@ export const VERBS: readonly Verb[] = [
     positional: '<NAME>',
     words: '[show N | diff N M]',
     summary: 'List the applied versions of a Release, show one, or compare two',
-    flags: ['namespace', 'output', 'no-headers'],
+    flags: ['namespace', 'output', 'no-headers', 'show-values'],
     examples: [
       ['release history podinfo -n apps', 'List versions with their digest, time and author'],
       ['release history podinfo show 3', 'Show the objects of version 3. Values of Secrets are hidden'],

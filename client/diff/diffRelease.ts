@@ -94,7 +94,8 @@ export async function previewRelease(
   const warnings = [...render.warnings, ...plan.invalid.map(invalidText)];
   return {
     ...{ previews, plan, secrecy },
-    hooks: stored === undefined ? dueHooks(release, render, plan).map((name) => secrecy.say(name)) : [],
+    hooks:
+      stored === undefined ? dueHooks(release, render, plan, previews).map((name) => secrecy.say(name)) : [],
     notes: [...notes, ...(live.notes ?? []), ...warnings.map((warning) => secrecy.say(warning))],
     gaps: [
       ...('unreadable' in entries
@@ -116,9 +117,20 @@ function missingKinds({ objects, unknown }: ReleaseRender, plan: Plan): string[]
   );
 }
 
-/** A hook may be all that a commit changes. At a first sync, the objects tell the difference. */
-function dueHooks(release: Release, { renderRef }: { renderRef: string }, plan: Plan): string[] {
-  if ((release.status?.lastSuccessful?.renderRef ?? renderRef) === renderRef) return [];
+/** A hook may be all that a commit changes. A takeover that changes no object is no difference. */
+function dueHooks(
+  release: Release,
+  { renderRef }: { renderRef: string },
+  plan: Plan,
+  previews: readonly ObjectPreview[],
+): string[] {
+  const applied = release.status?.lastSuccessful?.renderRef;
+  if (
+    applied === undefined
+      ? previews.length > 0 && previews.every(({ action }) => action === 'unchanged')
+      : applied === renderRef
+  )
+    return [];
   const due = hooksOf(release, plan).filter(({ phase }) => phase === 'preSync' || phase === 'postSync');
   return [...new Set(due.map(({ name }) => name))];
 }

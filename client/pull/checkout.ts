@@ -79,7 +79,7 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
     });
   const merged = /^refs\/(?:heads|remotes\/[^/]+)\/(?!HEAD$)(.+)$/.exec(name.trim())?.[1];
   const others = new Map<string, Promise<Commit>>();
-  const isOwn = (address: string): boolean => paths.some((path) => hasPath(address, path));
+  const isOwn = (address: string): boolean => urls.some((remote) => isSameRepository(address, remote));
   const follows: Checkout['follows'] = ({ git: named } = {}) =>
     named !== undefined &&
     isOwn(named.url) &&
@@ -96,6 +96,17 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
   };
   const mentioning = await mentioningIn({ base, head }, files);
   return { git, base, head, changed: files.changed, branch: merged, mentioning, follows, commitFor };
+}
+
+/** The cluster may know the host by another name. On one host, HTTPS may have a prefix that ssh has not, such as `/scm`. */
+function isSameRepository(address: string, remote: string): boolean {
+  const [one, other] = [parseGitUrl(address), parseGitUrl(remote)];
+  const path = repositoryPath(other?.pathname ?? '');
+  if (path === undefined || !hasPath(address, path)) return false;
+  return (
+    [path, `scm/${path}`].includes(repositoryPath(one?.pathname ?? '') ?? '') ||
+    (one?.hostname === other?.hostname && path.includes('/'))
+  );
 }
 
 /** What a source may mean, in the order in which the controller looks (source/remote/git.ts). */

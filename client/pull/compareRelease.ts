@@ -9,6 +9,9 @@ import type { Side } from './checkout.ts';
 import { type Declarations, type Declared, nameOf } from './declared.ts';
 import { asResult, type GitFiles, renderAlone, type Rendered } from './render.ts';
 import type { Surroundings } from './surroundings.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import type { TextFile } from '../../engine/source/files.ts';
+import { changedCiphertext, encryptedAmong, mayBeFromStandIn } from './ciphertext.ts';
 
 /** How the declaration of an object of Convoy differs. */
 export interface DeclarationChange {
@@ -21,6 +24,10 @@ export interface ReleaseChange extends DeclarationChange {
   /** `namespace/name` */
   release: string;
   notes: string[];
+  /** The files of SOPS that differ, with their keys. What follows from them is not known. */
+  encrypted?: string[];
+  /** Its files differ, but its objects could not be compared. */
+  isUnknown?: true;
   /** Why HEAD cannot be rendered. */
   error?: string;
 }
@@ -59,7 +66,13 @@ export async function compareRelease(
   around: Surroundings,
 ): Promise<Compared> {
   const { key, base, head } = pair;
-  const change = { release: key, ...declarationChange(base?.release, head?.release), notes: [] };
+  const encrypted = base && head ? changedCiphertext(encryptedOf(base), encryptedOf(head)) : [];
+  const change = {
+    release: key,
+    ...declarationChange(base?.release, head?.release),
+    notes: [],
+    ...(encrypted.length > 0 && { encrypted }),
+  };
   const stays = base !== undefined && head === undefined ? whyAllStays(base, declared) : undefined;
   if (stays !== undefined) return { change: { ...change, notes: [stays] } };
   if (change.settings.some((path) => path.startsWith('/spec/clusterRef')))
@@ -67,6 +80,21 @@ export async function compareRelease(
       change: { ...change, error: 'spec.clusterRef cannot be changed: give the Release another name' },
     };
   const [before, after, ...notes] = await renderBoth(pair, around);
+  const isChart = head !== undefined && contentTypeOf(head.release.spec) === 'helm';
+  if (
+    after instanceof Error &&
+    head?.release.spec.content?.decryption !== undefined &&
+    mayBeFromStandIn(after, encryptedOf(head), isChart)
+  )
+    return {
+      change: {
+        ...change,
+        isUnknown: true,
+        notes: [
+          `it cannot be rendered with stand-ins for its encrypted values, so its objects are not compared: ${after.message}`,
+        ],
+      },
+    };
   if (after instanceof Error) return { change: { ...change, error: after.message } };
   if (before instanceof Error) {
     const note = `the base cannot be rendered, so its objects are not known: ${before.message}`;
@@ -78,6 +106,10 @@ export async function compareRelease(
     before: rest,
     after,
   };
+}
+
+function encryptedOf({ files }: State): TextFile[] {
+  return files instanceof Error ? [] : encryptedAmong([...(files.own ?? []), ...(files.values ?? [])]);
 }
 
 /** A Release that both commits have is upgraded. */

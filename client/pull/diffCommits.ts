@@ -7,7 +7,7 @@ import { safePath } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { Secrecy } from '../compare/secrecy.ts';
 import { wavesOfSet } from '../sets/waves.ts';
-import { changesBetween, type ObjectChange, secretsOf } from './changes.ts';
+import { changesBetween, dataOfSecrets, type ObjectChange, secretsOf } from './changes.ts';
 import { type Checkout, type CheckoutOptions, openCheckout, type Side } from './checkout.ts';
 import {
   type Compared,
@@ -148,14 +148,24 @@ function ofRenders(compared: readonly Compared[]): Pick<CommitsDiff, 'releases' 
   // A parent has the values of the Secrets of its Releases.
   const listed = compared.flatMap(({ before, after }) => secretsOf(before, after));
   const secrecy = new Secrecy({ secrets: [], listed, blind: undefined });
+  const all = compared.flatMap(({ before, after }) => [before, after].flatMap(dataOfSecrets));
+  const inReleases = new Secrecy({
+    secrets: [],
+    listed: [...listed, ...all.map(([, value]) => value)],
+    blind: undefined,
+  });
   // YAML reads a password that begins with a star as the name of an anchor.
   const say = (text: string): string => secrecy.say(text.replaceAll(/(?<=unknown anchor) '[^']*'/g, ''));
   const results = compared.map(({ change: { error, notes, ...change }, before, after }) => ({
     change: { ...change, notes: notes.map(say), ...(error !== undefined && { error: say(error) }) },
-    objects: changesBetween(before, after, secrecy),
+    objects: changesBetween(before, after, ({ kind }) =>
+      kind === 'Release' || kind === 'ReleaseSet' ? inReleases : secrecy,
+    ),
   }));
   const isListed = ({ change, objects }: (typeof results)[number]): boolean =>
-    objects.length > 0 || differs(change) || 'error' in change;
+    objects.length > 0 ||
+    differs(change) ||
+    (change.error ?? change.encrypted ?? change.isUnknown) !== undefined;
   return {
     releases: results.filter(isListed).map(({ change }) => change),
     changes: folded(

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { SourceError } from '../../engine/source/fetched.ts';
+import { CliProblem } from '../base/problem.ts';
 
 const run = promisify(execFile);
 const ENV = { GIT_TERMINAL_PROMPT: '0', GIT_ALLOW_PROTOCOL: 'https:ssh', GIT_OPTIONAL_LOCKS: '0' };
@@ -66,7 +67,13 @@ export class Git {
     try {
       return (await running).stdout;
     } catch (cause) {
-      const { stderr, message } = cause as Error & { stderr?: Buffer };
+      const { stderr, message, code } = cause as Error & { stderr?: Buffer; code?: unknown };
+      if (code === 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER')
+        throw new CliProblem(`the files to compare have more than ${MAX_OUTPUT >> 20} MiB`, {
+          hints: [
+            'move large files out of the repository, or into Git LFS. To find them: git ls-tree -r -l HEAD | sort -n -k 4 | tail',
+          ],
+        });
       throw new SourceError(`git ${args[0] ?? ''} failed: ${stderr?.toString().trim() || message}`, {
         cause,
       });

@@ -2,13 +2,7 @@ import { hash } from 'node:crypto';
 import { isMap } from '../../engine/objects/value.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import {
-  configIn,
-  defaultCredentialsFile,
-  hostOf,
-  readConfigText,
-} from '../../source/registry/credentials.ts';
-import { dockerLogin } from '../../source/registry/dockerLogin.ts';
+import { dockerConfigFor } from '../../source/registry/dockerLogin.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
 import type { Git } from './git.ts';
 
@@ -68,20 +62,4 @@ export class Logins {
     );
     return username === undefined || password === undefined ? undefined : { username, password };
   }
-}
-
-/** The logins for a host in the file, of which there may be one for each repository, or else that of its credential helper. */
-async function dockerConfigFor(
-  host: string,
-  env: NodeJS.ProcessEnv,
-): Promise<Record<string, string> | undefined> {
-  const file = defaultCredentialsFile(env);
-  const { auths } = configIn((await readConfigText(file, { isGiven: false })) ?? '{}', file);
-  const written = Object.entries(auths ?? {}).filter(
-    ([key, entry]) => `${hostOf(key)}/`.startsWith(`${hostOf(host)}/`) && Object.keys(entry ?? {}).length > 0,
-  );
-  if (written.length > 0)
-    return { '.dockerconfigjson': JSON.stringify({ auths: Object.fromEntries(written) }) };
-  const login = await dockerLogin({ host, name: '' }, env);
-  return login && { '.dockerconfigjson': JSON.stringify({ auths: { [host]: login } }) };
 }

@@ -7,7 +7,7 @@ import { RenderError } from '../../engine/objects/errors.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { inlineVariablesOf, renderWithoutCluster } from '../../engine/render/offline.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
-import { isEncrypted, withoutCiphertext } from '../../engine/source/encrypted.ts';
+import { isEncrypted } from '../../engine/source/encrypted.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import type { SourceTree } from '../../source/read/tree.ts';
@@ -18,6 +18,7 @@ import { SubmoduleError } from './commit.ts';
 import { steadyObjects } from './random.ts';
 import type { Surroundings } from './surroundings.ts';
 import { readWithSubmodules } from './submodules.ts';
+import { encryptedAmong, hasNameless, withoutCiphertext } from './ciphertext.ts';
 
 /** The files that a Release reads from Git; undefined for a source of another kind. */
 export interface GitFiles {
@@ -97,7 +98,9 @@ export async function renderAlone(
   const { runPipeline } = await import('../render/pipeline.ts');
   const { source, content: { decryption, ...content } = {} } = given.spec;
   const { valuesSource: _, ...helm } = content.helm ?? {};
-  const [own, values] = [files.own, files.values].map((some) => some && readable(some));
+  const [own, values] = [files.own, files.values].map(
+    (some) => some && readable(some, decryption !== undefined),
+  );
   const fetching = await logins.in({
     source,
     content: values === undefined ? content : { ...content, helm },
@@ -116,7 +119,8 @@ export async function renderAlone(
   const parts = { ...fetched.parts, ...(values && { values: { files: values, archives: [] } }) };
   const options = {
     targetNamespace: spec.targetNamespace ?? given.metadata.namespace ?? '',
-    allowEmpty: given.metadata.annotations?.[ALLOW_EMPTY] === 'true',
+    allowEmpty:
+      given.metadata.annotations?.[ALLOW_EMPTY] === 'true' || hasNameless(encryptedAmong(files.own ?? [])),
     guessed: new Set<string>(),
   };
   const objectsOf = ({ texts }: { texts: TextFile[] }): KubeObject[] =>
@@ -162,9 +166,10 @@ function withStandIns(release: Release, texts: readonly string[]): Release {
   return { ...release, spec: { ...release.spec, content: { ...content, variables } } };
 }
 
-function readable(files: readonly SourceFile[]): SourceFile[] {
+/** A Release that does not decrypt fails as it would on the cluster. */
+function readable(files: readonly SourceFile[], decrypts: boolean): SourceFile[] {
   return Array.from(new Map(files.map((file) => [file.path, file])).values(), (file) =>
-    isEncrypted(file.content)
+    decrypts && isEncrypted(file.content)
       ? { path: file.path, content: withoutCiphertext(manifestText(file.content)) }
       : file,
   );

@@ -34,6 +34,13 @@ export interface Manifests {
   notes: string[];
   /** Makes them again, with other values in place of those from Secrets. */
   blind: () => Promise<{ texts: readonly TextFile[] }>;
+  chart: ChartTexts | undefined;
+}
+
+export interface ChartTexts {
+  title: string;
+  /** Its NOTES.txt, from a render that sees no secret value. @throws RenderError, SourceError */
+  notes: (secrets: readonly string[]) => Promise<string>;
 }
 
 /** The manifests that a sync would make of the files. @throws RenderError, SourceError, CliProblem */
@@ -49,7 +56,7 @@ export async function manifestsFor(
     { files, archives, parts, values, variables: variables.values },
     context,
   );
-  const blind = async (): Promise<{ texts: readonly TextFile[] }> => {
+  const blind = async (of = release, isForNotes = false): Promise<{ texts: readonly TextFile[] }> => {
     const others = {
       files,
       archives,
@@ -70,10 +77,22 @@ export async function manifestsFor(
           ]),
         ),
     };
-    const { texts } = await runPipeline(release, others, { ...context, blind: made.occasion });
+    const { texts } = await runPipeline(of, others, { ...context, blind: made.occasion, isForNotes });
     return { texts };
   };
-  return { source: { texts: made.texts }, notes: made.notes, blind };
+  const notes: ChartTexts['notes'] = async (secrets) => {
+    if (made.about?.hasNotes !== true) return '';
+    const { content } = release.spec;
+    const spec = { ...release.spec, content: { ...content, helm: { ...content?.helm, postRenderers: [] } } };
+    const { texts } = await blind({ ...release, spec }, true);
+    return (await import('../../engine/chart/notes.ts')).notesIn(texts, [...secrets, ...secrets.map(masked)]);
+  };
+  return {
+    source: { texts: made.texts },
+    notes: made.notes,
+    blind,
+    chart: made.about && { title: made.about.title, notes },
+  };
 }
 
 function loaderOf(client: KubeClient, release: Release): ChartContext['load'] {

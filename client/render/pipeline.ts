@@ -15,6 +15,7 @@ import { type Budget, budgetOf, withBudget } from '../../source/programs/budget.
 import { usageProblem } from '../base/problem.ts';
 import { withDecryption } from '../../source/sops/decryption.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
+import type { About } from '../../engine/chart/notes.ts';
 
 export interface PipelineInput {
   files: SourceFile[];
@@ -46,6 +47,7 @@ export async function runPipeline(
   occasion: Occasion;
   decrypted: string[];
   missingTypes: string[];
+  about: About | undefined;
 }> {
   const { signal } = new AbortController();
   const source = { ...parts, files, archives };
@@ -70,6 +72,7 @@ export async function runPipeline(
     return {
       texts,
       decrypted,
+      about: chart?.about,
       notes: chart?.notes ?? [],
       missingTypes: chart?.missingTypes ?? [],
       occasion: chart?.render ?? { revision: 1 },

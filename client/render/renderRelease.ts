@@ -26,7 +26,7 @@ import { Discovery } from '../../kube/discovery/discovery.ts';
 import { CliProblem } from '../base/problem.ts';
 import { missingRight, rightText } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
-import { type Content, manifestsFor } from './manifests.ts';
+import { type ChartTexts, type Content, manifestsFor } from './manifests.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { fetchContent } from './fetchContent.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
@@ -72,6 +72,7 @@ export interface LiveRender {
   notes?: string[];
   /** What it was made from, as in `status.inputs`. */
   inputs?: Record<string, string>;
+  chart?: ChartTexts | undefined;
 }
 
 /**
@@ -133,6 +134,7 @@ export async function renderRelease(
     render: releaseRenderOf(result),
     blind: 'refused' in blind ? undefined : releaseRenderOf(blind),
     secrets,
+    chart: made[0]?.chart,
     inputs: { ...inputs, ...contents[0]?.inputs },
     listed: secretValuesOf({ text: result.canonical, hidden: [] }),
     notes: [...(local?.notes ?? []), ...made.flatMap(({ notes }) => notes)],

@@ -6,11 +6,11 @@ export function waysOut(
   { name, lastGood }: ApplicationRow,
 ): { on: string; back?: string } {
   const quoted = /^\w[\w./-]*$/.test(name) ? name : `'${name.replaceAll("'", String.raw`'\''`)}'`;
-  const flags = `--application ${quoted} -n ${namespace} --reason "…"`;
+  const rest = `${quoted} -n ${namespace} --reason "…"`;
   return {
-    on: `kubectl convoy fleet resume ${set} ${flags}`,
+    on: `kubectl convoy fleet resume ${set} --application ${rest}`,
     ...(lastGood !== undefined && {
-      back: `kubectl convoy fleet set-version ${set} ${lastGood} --expedite ${flags}`,
+      back: `kubectl convoy fleet set-version ${set} ${lastGood} --expedite --application ${rest}`,
     }),
   };
 }

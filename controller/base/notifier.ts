@@ -34,6 +34,9 @@ export class Notifier<T extends WithReceivers, News> {
   /** What a Git host was told of a commit, or the last failure to tell it. */
   readonly #told = new LRUCache<string, string | symbol>({ maxSize: 100_000, sizeCalculation: () => 1 });
 
+  /** An object from before this time may have had another controller. */
+  readonly #since = Date.now();
+
   constructor(options: NotifierOptions<T, News>) {
     this.#options = options;
   }
@@ -60,7 +63,7 @@ export class Notifier<T extends WithReceivers, News> {
 
   #sendCommit(object: T, receiver: Receiver, status: CommitStatus, failures: number): void {
     const { sender, onError } = this.#options;
-    const { namespace = '', name, uid = '' } = object.metadata;
+    const { namespace = '', name, uid = '', creationTimestamp = '' } = object.metadata;
     const path = [namespace, ...(object.kind === 'Release' ? [] : [object.kind.toLowerCase()]), name].join(
       '/',
     );
@@ -72,7 +75,11 @@ export class Notifier<T extends WithReceivers, News> {
     sender.send(
       {
         ...this.#addressOf(object, receiver.secretRef),
-        commit: { key: `${uid} ${key}`, state: status.state },
+        commit: {
+          key: `${uid} ${key}`,
+          state: status.state,
+          mayBeKnown: Date.parse(creationTimestamp) < this.#since,
+        },
       },
       ({ installation, token }) =>
         postOf(status, { context: `convoy/${installation}/${path}`, token: token() }),

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
 import pLimit from 'p-limit';
-import type { CommitStatus, Post } from '../../api/notifications.ts';
+import type { Post } from '../../api/notifications.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { secretText } from '../../kube/secretText.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -10,6 +10,7 @@ import { isRetryable } from '../../kube/transport/errors.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { NotDelivered, Outbox } from '../../runtime/web/outbox.ts';
 import { within } from '../../runtime/time/clock.ts';
+import { CommitPosts, type Telling } from './commitPosts.ts';
 
 const READS = 3;
 const PAUSE_MS = 1_000;
@@ -21,7 +22,7 @@ export interface Address {
   namespace: string;
   name: string;
   /** Set for the status of a commit. */
-  commit?: { key: string; state: CommitStatus['state'] };
+  commit?: Telling;
 }
 
 interface Receiver {
@@ -35,6 +36,7 @@ type Found = Pick<Receiver, 'token'> & { url: string; uid: string };
 /** Sends the notifications of Releases and Fleets. A message may be lost, and none ever delays anything else. */
 export class Sender {
   readonly #outbox: Outbox;
+  readonly #commits: CommitPosts;
   /** Secrets are read one after another, so that the messages keep their order. */
   readonly #inOrder = pLimit(1);
   readonly #underWay = new Set<Promise<unknown>>();
@@ -47,15 +49,18 @@ export class Sender {
   constructor(networks: AllowedNetworks, installation?: string) {
     this.#installation = installation;
     this.#outbox = new Outbox(networks);
+    this.#commits = new CommitPosts(this.#outbox);
   }
 
   /** Returns at once. */
   send(to: Address, postOf: (receiver: Receiver) => Post, onError: (message: string) => void): void {
     const sending = this.#inOrder(() => this.#receiverAt(to))
-      .then(({ url, token, uid }) => {
+      .then(async ({ url, token, uid }) => {
         // The Secret is another one in each cluster.
-        const { body, ...options } = postOf({ token, installation: this.#installation ?? uid.slice(0, 8) });
-        return this.#outbox.post(url, body, options);
+        const post = postOf({ token, installation: this.#installation ?? uid.slice(0, 8) });
+        await (to.commit === undefined
+          ? this.#outbox.post(url, post.body, post)
+          : this.#commits.post(url, post, to.commit));
       })
       .catch((error: unknown) => {
         // The URL is a secret, and the message of another error may contain it.

@@ -149,3 +149,6 @@ export function summarise(assessments: Iterable<Pick<Assessment, 'state'>>): Hea
 
 /** A Release that is in its own source would wait for its own health. */
 export const OF_ITSELF = { state: 'Healthy', message: 'it is this Release itself' } as const;
+
+/** Begins the message of an autoscaler that counts as healthy, but deserves a warning. */
+export const NO_METRICS = 'it gets no metrics, and so does not scale';

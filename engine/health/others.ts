@@ -3,6 +3,7 @@ import {
   degraded,
   degradedAfter,
   healthy,
+  NO_METRICS,
   healthyByItself,
   phrases,
   progressing,
@@ -112,6 +113,9 @@ export const horizontalPodAutoscaler: HealthCheck = (subject) => {
   const active = conditionOf(owner, 'ScalingActive');
   if (active === undefined) return progressing('no metrics are available yet');
   if (active.reason === 'ScalingDisabled') return healthy('idle: its target is scaled to 0');
+  // No other version would bring them, and its target keeps running.
+  if (!isTrue(active) && /^FailedGet\w+Metric$/.test(active.reason))
+    return healthy(`${NO_METRICS}: ${explain(active)}`);
   if (!isTrue(active)) return degradedAfter(explain(active), active.since, subject.now, METRICS_GRACE_MS);
   return healthy('scales its target');
 };

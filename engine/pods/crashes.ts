@@ -2,6 +2,8 @@ import type { ContainerStatus, Ended, Pod } from './podStatus.ts';
 
 /** A container that has crashed counts as recovered when it has run this much longer than the last time (ms). */
 export const RECOVERED_AFTER_MS = 15_000;
+/** After a run of this length, the kubelet forgets earlier crashes, though not in `restartCount`. */
+const BACK_OFF_RESET_MS = 600_000;
 
 /** Reasons with which the kubelet reports a container that was lost with its node. */
 const LOST: ReadonlySet<string | undefined> = new Set(['Unknown', 'ContainerStatusUnknown']);
@@ -36,5 +38,7 @@ function loopOf(container: ContainerStatus, now: number): CrashLoop | undefined 
   const runsMs =
     state.running === undefined ? 0 : now - Date.parse(state.running.startedAt ?? last.finishedAt ?? '');
   const ranMs = Date.parse(last.finishedAt ?? '') - Date.parse(last.startedAt ?? '') || 0;
-  return crashes >= 2 && runsMs < ranMs + RECOVERED_AFTER_MS ? { container, last, crashes } : undefined;
+  return crashes >= 2 && runsMs < Math.min(ranMs, BACK_OFF_RESET_MS) + RECOVERED_AFTER_MS
+    ? { container, last, crashes }
+    : undefined;
 }

@@ -20,8 +20,6 @@ import { annotate, markHook } from './markHook.ts';
 import { helmPhasesOf, runsToEnd, listIn } from '../objects/helmAnnotations.ts';
 
 const ARGO = 'argocd.argoproj.io/';
-/** Those that change what is applied, or when. */
-const MEANINGFUL = ['sync-wave', 'hook', 'sync-options'];
 
 const PHASES: Readonly<Record<string, string>> = {
   PreSync: 'preSync',
@@ -47,16 +45,27 @@ const POLICIES: Readonly<Record<string, string>> = {
 /** The warning for a render without `compatibility: [ArgoCD]`. */
 export function ignoredArgoAnnotations(objects: readonly KubeObject[]): string[] {
   // Many charts mark their hooks for both.
-  const marked = objects.filter(
-    (object) =>
-      helmPhasesOf(object).length === 0 && MEANINGFUL.some((name) => listIn(object, ARGO + name).length > 0),
-  );
-  if (marked.length === 0) return [];
-  const names = firstLines(marked, 3, (object) => describe(keyOf(object))).join(', ');
-  return [
-    `${names}: annotations of Argo CD (${ARGO}…) are ignored, so hooks are applied like other objects: set spec.content.compatibility: [ArgoCD] to follow them`,
-  ];
+  const plain = objects.filter((object) => helmPhasesOf(object).length === 0);
+  return IGNORED.flatMap(({ name, matters, result }) => {
+    const marked = plain.filter((object) => matters(listIn(object, ARGO + name)));
+    const names = firstLines(marked, 3, (object) => describe(keyOf(object))).join(', ');
+    return marked.length === 0
+      ? []
+      : `${names}: ${ARGO}${name} is ignored, so ${result}: set spec.content.compatibility: [ArgoCD] to follow it`;
+  });
 }
+
+/** The annotations that would change what Convoy does. */
+const IGNORED: readonly { name: string; matters: (values: string[]) => boolean; result: string }[] = [
+  { name: 'hook', matters: (phases) => phases.length > 0, result: 'hooks are applied like other objects' },
+  { name: 'sync-wave', matters: (waves) => waves.some((wave) => wave !== '0'), result: 'it makes no waves' },
+  {
+    name: 'sync-options',
+    matters: (options) =>
+      options.some(isKeepingOption) || (options.includes('Force=true') && options.includes('Replace=true')),
+    result: 'the object is updated and pruned like others',
+  },
+];
 
 /**
  * Translates the annotations of Argo CD (docs/guides/from-argo-cd.md, "Annotations"). Those of Convoy are kept. Modifies the objects.

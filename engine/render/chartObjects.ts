@@ -56,6 +56,8 @@ export function adoptCharts(sources: SourceObject[], warnings: string[]): Source
     if (object.metadata.annotations?.[RESOURCE_POLICY] === 'keep') annotate(object, { [PRUNE]: 'disabled' });
     const run = [...SYNC, ...DELETE, ...(isCurrent ? ROLLBACK : [])];
     if (phases.length === 0 || phases.some((phase) => run.includes(phase))) return true;
+    // helm does not run tests at an install or upgrade either.
+    if (phases.every((phase) => phase.startsWith('test'))) return false;
     warnings.push(
       `${where}: ${describe(keyOf(object))} is left out: Convoy has no hooks for ${phases.join(', ')}`,
     );

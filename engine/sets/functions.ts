@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import {
   celFunc,
@@ -82,7 +83,11 @@ function normalize(text: string): string {
     .replaceAll(/[^a-z0-9.-]/g, '-')
     .replaceAll(/(?<=[.-])\.|\.(?=[.-])/g, '-')
     .slice(0, 253);
-  return name.replace(/^[.-]+/, '').replace(/[.-]+$/, '');
+  const trimmed = name.replace(/^[.-]+/, '').replace(/[.-]+$/, '');
+  // A name in another script would leave nothing.
+  return trimmed === '' && /\p{L}/u.test(text)
+    ? `x${hash('sha256', text.normalize()).slice(0, 10)}`
+    : trimmed;
 }
 
 /** @throws Error for a value that JSON does not have; CostError */

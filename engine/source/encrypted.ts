@@ -1,4 +1,3 @@
-import { hash } from 'node:crypto';
 import type { RenderProblem } from '../objects/errors.ts';
 import { manifestText, utf16Of } from './encoding.ts';
 
@@ -41,13 +40,4 @@ export function isForOperator(kind: unknown): boolean {
 export function withoutKey(where: string, why?: string): RenderProblem {
   const remedy = why ?? 'set spec.content.decryption.sops.secretRef to a Secret with its age key';
   return { where, what: 'it is encrypted with SOPS', remedy };
-}
-
-/** The file without the metadata of SOPS, and with a word in place of each value. The word changes with its ciphertext. */
-export function withoutCiphertext(text: string): string {
-  const word = (cipher: string): string => `SOPS${hash('sha256', cipher).slice(0, 12)}`;
-  return text
-    .replaceAll(/^sops:\r?\n(?:[ \t].*(?:\r?\n|$))*|^sops_.*$|^\[sops\][^]*/gm, '')
-    .replace(/,\s*"sops"\s*:\s*\{[^]*\}(?=\s*\}\s*$)/, '')
-    .replaceAll(/ENC\[AES256_GCM,[^\]]*\]/g, word);
 }

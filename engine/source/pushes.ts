@@ -1,5 +1,6 @@
 import { isMap } from '../objects/value.ts';
 import { jsonObjectIn } from '../../api/json.ts';
+import { valueAt } from '../objects/pointer.ts';
 
 // Which sources a push concerns (docs/guides/git-hosts.md, "Pushes").
 
@@ -58,12 +59,15 @@ export function payloadIn(body: Buffer): Buffer {
   return payload.subarray(0, size);
 }
 
-/** The repository in a payload of GitHub, Gitea or GitLab. */
+/** The repository in a payload of GitHub, Gitea, GitLab or Bitbucket. */
 export function pathInPayload(payload: string): string | undefined {
   const { project, repository } = jsonObjectIn(payload) ?? {};
+  // Bitbucket Data Center has the two parts.
+  const [key, slug] = [valueAt(repository, '/project/key'), valueAt(repository, '/slug')];
   const name = [
     isMap(project) && project['path_with_namespace'],
     isMap(repository) && repository['full_name'],
+    typeof key === 'string' && typeof slug === 'string' && `${key}/${slug}`,
   ].find((one) => typeof one === 'string');
   return name === undefined ? undefined : repositoryPath(name);
 }

@@ -38,7 +38,7 @@ function isObject(value: unknown): value is KubeObject {
   return isMap(value) && typeof value['apiVersion'] === 'string';
 }
 
-function plainValues({ data, stringData }: KubeObject): string[] {
+export function plainValues({ data, stringData }: KubeObject): string[] {
   const texts = (map: unknown): string[] =>
     Object.values(isMap(map) ? map : {}).filter((value) => typeof value === 'string');
   return [...texts(stringData), ...texts(data).map((value) => Buffer.from(value, 'base64').toString())];

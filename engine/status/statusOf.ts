@@ -23,6 +23,7 @@ import { writtenRollout } from './rolloutRecord.ts';
 import { isApplying, strandedOf } from './stranded.ts';
 import { finishRequests, type Requests, requestsAfterStop, withoutRequest } from './syncRequests.ts';
 import { unfinishedOf } from './unfinished.ts';
+import { commandFieldsOf } from './versionValues.ts';
 
 /** Undefined removes a field. */
 type Draft = { [Field in keyof ReleaseStatus]?: ReleaseStatus[Field] | undefined };
@@ -191,17 +192,32 @@ function recordOf(
 }
 
 function historyOf(
-  { status = {}, spec }: Release,
+  release: Release,
   render: RenderId,
   { sync, active }: Requests,
   now: string,
 ): HistoryEntry[] {
+  const { status = {}, spec } = release;
   const history = status.history ?? [];
   const [latest] = history;
   const by = sync?.recent?.find(({ id }) => id === active?.id)?.by;
-  const entry = defined({ number: (latest?.number ?? 0) + 1, ...render, appliedAt: now, by });
+  const entry = defined({
+    number: (latest?.number ?? 0) + 1,
+    ...render,
+    appliedAt: now,
+    by,
+    ...commandFieldsOf(release),
+  });
   const all = latest?.renderRef === render.renderRef ? history : [entry, ...history];
-  return all.slice(0, spec.historyLimit ?? DEFAULTS.historyLimit);
+  const limit = spec.historyLimit ?? DEFAULTS.historyLimit;
+  // After many failures in a row, `--reuse-values` still needs the values of the version that runs.
+  const healthy = all.findIndex(
+    ({ renderRef, values }) => values !== undefined && renderRef === status.lastHealthy?.renderRef,
+  );
+  return (healthy >= limit && limit > 1 ? all.toSpliced(limit - 1, healthy - limit + 1) : all).slice(
+    0,
+    limit,
+  );
 }
 
 function rolloutOf(

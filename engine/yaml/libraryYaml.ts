@@ -70,7 +70,11 @@ export function parseLibraryYaml(
     const error = document.errors.find(({ message }) => !message.startsWith(COMMENT_WITHOUT_SPACE));
     if (error !== undefined) {
       const what = error.message.replace(QUOTED_SOURCE, '$1');
-      throw new SyntaxProblem(error.pos[0], what, REMEDIES[error.code] ?? 'write valid YAML');
+      const [line = ''] = text.slice(text.lastIndexOf('\n', error.pos[0]) + 1).split('\n', 1);
+      const invisible = /^ *\u00a0|[:-]\u00a0/.test(line)
+        ? 'replace the no-break space (U+00A0) in this line by a space'
+        : undefined;
+      throw new SyntaxProblem(error.pos[0], what, invisible ?? REMEDIES[error.code] ?? 'write valid YAML');
     }
     const { contents } = document;
     if (contents === null) continue;

@@ -792,7 +792,7 @@ spec:
                                 description: "With targetPath: the value is a text, whatever it contains. Default: false."
                             description: A ConfigMap or Secret with values.
                           description: Helm values from ConfigMaps and Secrets; later entries override earlier ones.
-                          maxItems: 32
+                          maxItems: 128
                           x-kubernetes-list-type: atomic
                         postRenderers:
                           type: array
@@ -3351,6 +3351,30 @@ spec:
                         type: string
                         description: The user who requested the sync.
                         maxLength: 1024
+                      command:
+                        type: object
+                        required:
+                          - generation
+                        properties:
+                          generation:
+                            type: integer
+                            description: The generation that it has written.
+                            format: int64
+                            minimum: 0
+                            maximum: 9007199254740991
+                          by:
+                            type: string
+                            description: Its user.
+                            maxLength: 256
+                          input:
+                            type: string
+                            description: The chart with its version, and the commit of local files.
+                            maxLength: 256
+                        description: What the `apply` that made this version has said about itself.
+                      values:
+                        type: string
+                        description: "Only for Releases of `apply`: the fields of spec.content.helm that had or named its values, as JSON."
+                        maxLength: 8192
                     description: A render that was applied.
                   description: Applied renders, newest first.
                   maxItems: 50

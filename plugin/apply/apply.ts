@@ -1,82 +1,76 @@
+// The command `apply`: it creates or updates Releases, and follows their rollouts (docs/guides/apply.md, "Apply, roll back and delete").
 import { parseDuration } from '../../api/duration.ts';
-import { RESOURCES } from '../../api/group.ts';
 import { NAME_PATTERN } from '../../api/limits.ts';
-import type { ObjectKey } from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { printableLines } from '../../client/text/text.ts';
 import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
-import { findLive } from '../../kube/find.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import { isAlreadyExists, isForbidden, unless } from '../../kube/transport/errors.ts';
-import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { isAlreadyExists, unless } from '../../kube/transport/errors.ts';
+import type { Command, Invocation } from '../cli/command.ts';
+import { textOf } from '../cli/io.ts';
+import { LeaseLost } from '../local/lock.ts';
 import type { SyncView } from '../release/syncPage.ts';
-import { printable } from '../../client/text/text.ts';
-import { check, type Checked } from './check.ts';
-import { Driver, inOrder, type Run } from './drive.ts';
+import { Driver } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
-import { followRollouts, reportRollouts, Unanswered } from './follow.ts';
-import { refuseEnding, refuseManaged, refuseNesting, refuseOfHelm } from './manager.ts';
-import { earlyTimeout, refuseUnwellDependency } from '../local/limits.ts';
-import { withStability } from './settings.ts';
-import type { Written } from './verdict.ts';
-import { isRollbackPin, type Wanted, wantedOf } from './wanted.ts';
-import { isSameSpec } from './write.ts';
-import { storeAndRequest } from './request.ts';
-import { typeInGit } from './remote.ts';
-import type { Invocation } from '../cli/command.ts';
+import { reportRollouts } from './follow.ts';
+import { asInHelm } from './helmFlags.ts';
+import { commitOf } from './mark.ts';
+import { prepare, type Prepared, wantedAll } from './prepare.ts';
+import { type Applying, rollOut } from './rollOut.ts';
+import { isRollbackPin } from './wanted.ts';
 
-/** `apply`: creates or updates Releases, and follows their rollouts (docs/guides/apply.md, "Apply, roll back and delete"). */
-export const apply = async (call: Invocation): Promise<number> => {
-  const { flags } = call;
-  refuseConflictingFlags(call);
-  if (flags.output !== 'table') return await (await import('./print.ts')).printRelease(call);
-  let ended: SyncView[] = [];
-  const code = await Driver.use(call, async (driver) => {
-    void driver.readAhead();
-    const named = await wantedAll(call, driver, await readNamed(call));
-    const wanted = inWriteOrder(named, ({ release }) => release).flat();
-    if (flags.dryRun) return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
-    const releases = wanted.map(({ release }) => release);
-    const [, checked, missing] = await inOrder([
-      driver.requireController(
-        wanted.map(namespaceOf),
-        wanted.flatMap(({ live }) => live ?? []),
-      ),
-      Promise.all(
-        wanted.map((one) => check(driver, one, { isLocal: flags.local, hasCompany: wanted.length > 1 })),
-      ),
-      missingNamespaces(call, driver, wanted),
-      driver.readAheadFor(releases),
-    ]);
-    for (const [index, { release, live }] of flags.force ? [] : wanted.entries()) {
-      const { written = [] } = checked[index] ?? {};
-      if (live !== undefined) await refuseNesting(driver.session, live, written);
-      await refuseOfHelm(driver, release, written);
-    }
-    if (flags.local)
-      for (const [index, { release }] of wanted.entries()) {
-        await refuseUnwellDependency(driver, release, { company: releases, ...checked[index] });
-        for (const warning of earlyTimeout(release, flags.timeoutMs))
-          call.io.stderr.write(`Warning: ${warning}\n`);
-      }
-    const work = {
-      releases,
-      written: checked.flatMap(({ written }) => written),
-      deleted: checked.flatMap(({ deleted }) => deleted),
-      timeoutMs:
-        2 *
-        Math.max(
-          ...wanted.map(({ release }) => parseDuration(release.spec.healthAssessment?.deadline ?? '') ?? 0),
-        ),
-      before: () => createNamespaces(driver, missing),
-    };
-    return await driver.run(work, async (run) => {
-      ended = await rollOut(call, driver, run, { wanted, checked });
-      return 0;
-    });
+export const apply: Command = async (given) => {
+  refuseConflictingFlags(given);
+  const flags = { ...asInHelm(given.flags), chart: await chartAddress(given) };
+  if (flags.output !== 'table') return await (await import('./print.ts')).printRelease({ ...given, flags });
+  const call = {
+    ...given,
+    flags,
+    commit: commitOf(flags.filenames[0]),
+    isDeadlineOfTimeout: flags.deadlineMs !== given.flags.deadlineMs,
+  };
+  // A pipe can be read only once.
+  let named: Promise<Named> | undefined;
+  const attempt = (): Promise<number> =>
+    Driver.use(call, (driver) => applyWith(call, driver, () => (named ??= readNamed(call))));
+  return await attempt().catch((error: unknown) => {
+    if (!(error instanceof LeaseLost)) throw error;
+    call.io.stderr.write(
+      `Warning: ${error.message} for a while, as after a pause of this machine, and now continues.\n`,
+    );
+    return attempt();
   });
-  return code === 0 ? await reportRollouts(call, ended, hintsFor) : code;
 };
+
+async function applyWith(call: Applying, driver: Driver, readFiles: () => Promise<Named>): Promise<number> {
+  // 1. Make the Releases that the command line wants.
+  void driver.readAhead();
+  const wanted = inWriteOrder(
+    await wantedAll(call, driver, await readFiles()),
+    ({ release }) => release,
+  ).flat();
+  if (call.flags.dryRun)
+    return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
+
+  // 2. Render and check them. Up to here, a mistake changes nothing.
+  const { prepared, missing } = await prepare(call, driver, wanted);
+
+  // 3. Write them, and wait until each is ready or has failed.
+  let ended: SyncView[] = [];
+  const interrupted = await driver.run(
+    { ...workOf(prepared), before: () => createNamespaces(driver, missing) },
+    async (run) => {
+      ended = await rollOut(call, driver, run, prepared);
+      return 0;
+    },
+  );
+  if (interrupted !== 0) return interrupted;
+
+  // 4. Say how it has ended.
+  const code = await reportRollouts(call, ended, hintsFor);
+  if (code === 0) await printNotes(call, prepared);
+  return code;
+}
 
 function refuseConflictingFlags({ flags, name }: Invocation): void {
   const { filenames, chart, git, output } = flags;
@@ -90,91 +84,24 @@ function refuseConflictingFlags({ flags, name }: Invocation): void {
     throw usageProblem('--chart and --git cannot be used together', 'remove one of them');
 }
 
-function namespaceOf({ release }: Wanted): string {
-  return release.metadata.namespace ?? '';
+/** Replaces the alias in `--chart REPO/NAME`. */
+async function chartAddress({ flags: { chart }, io }: Invocation): Promise<string | undefined> {
+  const [, alias, name] = /^(\w[\w.-]*)\/([\w.-]+)$/.exec(chart ?? '') ?? [];
+  if (alias === undefined || name === undefined) return chart;
+  const { addressOfAlias } = await import('../../client/render/helmConfig.ts');
+  return `${await addressOfAlias(alias, io.env)}/${name}`;
 }
 
-async function wantedAll(call: Invocation, driver: Driver, named: Named): Promise<Wanted[]> {
-  const { flags, name = '' } = call;
-  const hasFiles = named.texts.length + named.folders.length > 0;
-  if (
-    hasFiles &&
-    (flags.chart ??
-      flags.git ??
-      flags.version ??
-      flags.branch ??
-      flags.path ??
-      flags.type ??
-      (flags.remotes.length > 0 ? undefined : flags.secretRef)) !== undefined
-  )
-    throw usageProblem(
-      '-f cannot be used with the flags for --chart and --git',
-      flags.secretRef === undefined
-        ? 'for a file with values, use --values'
-        : 'for the login of a dependency or a base, name its server with --remote',
-    );
-  if (hasFiles && named.releases.length > 1)
-    throw usageProblem('the files have several Releases, and other objects', 'add the NAME of one Release');
-  const all = named.releases.length === 0 ? [undefined] : named.releases;
-  return await Promise.all(
-    all.map(async (written) => {
-      const { namespace = driver.session.namespace } = written?.metadata ?? {};
-      if (namespace !== (flags.namespace ?? namespace))
-        throw usageProblem(
-          `Release ${written?.metadata.name ?? ''} is in the namespace ${namespace}, not in ${flags.namespace ?? ''}`,
-          'remove -n',
-        );
-      const metadata = { name: written?.metadata.name ?? name, namespace };
-      const live = await driver.find(metadata);
-      refuseEnding(live);
-      const wanted = await wantedOf({
-        metadata,
-        written,
-        live,
-        named,
-        flags,
-        client: driver.session.client,
-        typeOf: (release) => typeOf(driver, release),
-      });
-      if (live !== undefined && !flags.force && !flags.dryRun)
-        refuseManaged(live, wanted.release.spec.source);
-      return wanted;
-    }),
-  );
-}
-
-async function typeOf({ session }: Driver, release: Release): ReturnType<typeof typeInGit> {
-  return await typeInGit(session, release).catch((error: unknown) => {
-    if (!(error instanceof SourceError)) throw error;
-    throw new CliProblem('the repository cannot be read, so nothing was changed', {
-      why: [error.message],
-      hints: [
-        'for credentials: --secret-ref SECRET',
-        'if only the controller can reach it, say what the folder is: --type yaml, kustomize or helm',
-      ],
-    });
-  });
-}
-
-async function missingNamespaces(
-  { flags }: Invocation,
-  { session }: Driver,
-  wanted: readonly Wanted[],
-): Promise<string[]> {
-  const missing: string[] = [];
-  for (const name of new Set(wanted.filter(({ live }) => live === undefined).map(namespaceOf))) {
-    const found = await findLive(session.client, NAMESPACES, { name }).catch((error: unknown) => {
-      if (isForbidden(error)) return 'unknown';
-      throw error;
-    });
-    if (found !== undefined) continue;
-    if (!flags.createNamespace)
-      throw new CliProblem(`the namespace ${name} does not exist`, {
-        hints: ['correct -n, or add --create-namespace'],
-      });
-    missing.push(name);
-  }
-  return missing;
+function workOf(prepared: readonly Prepared[]): Parameters<Driver['run']>[0] {
+  const releases = prepared.map(({ wanted }) => wanted.release);
+  const deadlines = releases.map(({ spec }) => parseDuration(spec.healthAssessment?.deadline ?? '') ?? 0);
+  return {
+    releases,
+    written: prepared.flatMap(({ checked }) => checked.written),
+    deleted: prepared.flatMap(({ checked }) => checked.deleted),
+    // Once for the version, and once for its rollback.
+    timeoutMs: 2 * Math.max(...deadlines),
+  };
 }
 
 async function createNamespaces({ session }: Driver, names: readonly string[]): Promise<void> {
@@ -184,82 +111,12 @@ async function createNamespaces({ session }: Driver, names: readonly string[]): 
       .catch(unless(isAlreadyExists));
 }
 
-async function rollOut(
-  call: Invocation,
-  driver: Driver,
-  run: Run,
-  { wanted, checked }: { wanted: readonly Wanted[]; checked: readonly Checked[] },
-): Promise<SyncView[]> {
-  const { session } = driver;
-  const written: Written[] = [];
-  for (const [index, planned] of wanted.entries()) {
-    const { renderRef, inputs, warnings = [], untested } = checked[index] ?? {};
-    const one = stabilized(call.flags.local ? await afterOthers(call, driver, planned) : planned, untested);
-    const known = { renderRef, inputs, isFresh: call.flags.local, retries: call.flags.retry };
-    const result = await storeAndRequest(session, one, known);
-    written.push(result);
-    const stored = result.release;
-    const { name, namespace = '' } = stored.metadata;
-    const what = one.live === undefined ? 'created' : isSameSpec(stored, one.live) ? 'unchanged' : 'updated';
-    call.io.stdout.write(
-      `Release ${name} in ${namespace} is ${what}${one.notes.map((note) => `; ${note}`).join('')}.\n`,
-    );
-    for (const warning of warnings) call.io.stderr.write(`Warning: ${printable(warning)}\n`);
+async function printNotes({ io }: Invocation, prepared: readonly Prepared[]): Promise<void> {
+  for (const { wanted, checked } of prepared) {
+    const notes = (await checked.notes?.()) ?? '';
+    if (notes !== '')
+      io.stdout.write(textOf(['', `NOTES of ${wanted.release.metadata.name}:`, ...printableLines(notes)]));
   }
-  const held = written.flatMap(({ release }) => heldView(release, call));
-  const others = written.filter(({ release }) => !held.some((view) => view.release === release));
-  if (others.length === 0) return held;
-  run.start(others.map(({ release }) => release));
-  try {
-    return [...held, ...(await followRollouts(call, session, run, others))];
-  } catch (error) {
-    const created = written.filter((_, index) => wanted[index]?.live === undefined);
-    if (error instanceof Unanswered)
-      for (const { release } of created) await removeUntouched(driver, release);
-    throw error;
-  }
-}
-
-function stabilized(wanted: Wanted, untested: ObjectKey | undefined): Wanted {
-  const { release, isNew, notes } = wanted;
-  const spec = isNew && untested !== undefined ? withStability(release.spec) : release.spec;
-  if (untested === undefined || spec === release.spec) return wanted;
-  const time = spec.healthAssessment?.stableFor ?? '';
-  const note = `objects must stay healthy for ${time} (--stable-for), since ${untested.kind} ${printable(untested.name)} has no readiness probe`;
-  return { ...wanted, release: { ...release, spec }, notes: [...notes, note] };
-}
-
-/** The command may have waited for another one, whose changes it must not overwrite. */
-async function afterOthers(call: Invocation, driver: Driver, planned: Wanted): Promise<Wanted> {
-  const live = await driver.find(planned.release.metadata);
-  refuseEnding(live);
-  if (live?.metadata.resourceVersion === planned.live?.metadata.resourceVersion) return planned;
-  const wanted = await planned.again(live);
-  if (live !== undefined && !call.flags.force) refuseManaged(live, wanted.release.spec.source);
-  return wanted;
-}
-
-/** Only if no controller has written it since. Kubernetes deletes its uploads. */
-async function removeUntouched({ session }: Driver, { metadata }: Release): Promise<void> {
-  const { uid = '', resourceVersion = '' } = metadata;
-  await session.client.delete(RESOURCES.Release, metadata, { uid, resourceVersion });
-}
-
-/** A Release that does not follow its source, so that waiting would be in vain. */
-function heldView(release: Release, { io }: Invocation): SyncView[] {
-  const { suspend, suspendReason, pin } = release.spec;
-  if (suspend !== true && pin === undefined) return [];
-  const [what, reason] = suspend === true ? ['Suspended', suspendReason] : ['Pinned', pin?.reason];
-  const why = `${what}${reason === undefined ? '' : ` (${reason})`}: the Release has the new input, but does not apply it`;
-  return [
-    {
-      release,
-      inventory: [],
-      state: { phase: 'failed', why },
-      request: undefined,
-      since: io.now().getTime(),
-    },
-  ];
 }
 
 function hintsFor({ release }: SyncView): string[] {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { keyOf, keyString, type ObjectKey } from '../../api/object.ts';
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { DEFAULTS } from '../../api/limits.ts';
@@ -13,12 +14,18 @@ import { findProgram } from '../../source/programs/find.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { Secrecy } from '../../client/compare/secrecy.ts';
 import { checkedPlan } from '../../client/render/checkedPlan.ts';
-import { renderRelease, UNKNOWN_KINDS } from '../../client/render/renderRelease.ts';
+import { type LiveRender, renderRelease, UNKNOWN_KINDS } from '../../client/render/renderRelease.ts';
 import { missingRight, readInventory } from '../../client/session/inventory.ts';
 import type { Driver } from './drive.ts';
 import { asIfUploaded } from './uploads.ts';
 import type { Wanted } from './wanted.ts';
 import { validateOnce } from '../../api/validation/validate.ts';
+import { flagsOf, withAssignments } from '../../engine/chart/assignments.ts';
+import { leavesBelow, reachesSecretIn } from '../../engine/chart/secretAssignments.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
+import { KubeError } from '../../kube/transport/errors.ts';
+import { type Changes, changesOf, runningObjects } from './changes.ts';
+import type { Release } from '../../api/release.ts';
 
 /** What is known about a Release before it is written. */
 export interface Checked {
@@ -30,6 +37,13 @@ export interface Checked {
   warnings: string[];
   /** A workload whose pods are ready as soon as they start. */
   untested?: ObjectKey | undefined;
+  changes?: Changes | undefined;
+  /** Given if a value that the Release shows reaches a Secret. */
+  reachesSecret?: ((value: string) => boolean) | undefined;
+  /** The name and the version of its chart. */
+  chart?: string | undefined;
+  /** Renders the notes of its chart. */
+  notes?: () => Promise<string>;
 }
 
 /**
@@ -57,34 +71,51 @@ export async function review({ release }: Pick<Wanted, 'release'>, fitsSchema = 
 export async function check(
   driver: Driver,
   wanted: Wanted,
-  { isLocal, hasCompany }: { isLocal: boolean; hasCompany: boolean },
+  { isLocal, hasCompany, rerenders }: { isLocal: boolean; rerenders: boolean; hasCompany: boolean },
 ): Promise<Checked> {
   const { release, uploads } = wanted;
   const { spec } = release;
   const [warnings, inventory] = await Promise.all([
     // The API server is more lenient with what only a file can have, such as null.
     wanted.isFromFile ? review(wanted) : driver.accepts(release).then((fits) => review(wanted, fits)),
-    isLocal ? readInventory(driver.session, release) : [],
+    wanted.live === undefined && !isLocal ? [] : readInventory(driver.session, release),
   ]);
   const applied = 'unreadable' in inventory ? [] : inventory.map(entryKey);
-  const unknown = { renderRef: undefined, written: applied, deleted: [], warnings };
+  const unknown = { renderRef: undefined, written: isLocal ? applied : [], deleted: [], warnings };
   if (spec.clusterRef !== undefined || (!isLocal && !(await hasProgram(contentTypeOf(spec))))) return unknown;
   const session = asIfUploaded(driver.session, uploads);
   try {
     const { discovery, known } = driver;
-    const made = await renderRelease({ session, target: driver.session, discovery, known }, release);
+    const made = await renderRelease(
+      { session, target: driver.session, discovery, known },
+      rerenders ? asIfRerendered(release) : release,
+    );
     const { objects, renderRef } = made.render;
     const secrecy = new Secrecy(made);
     const plan = checkedPlan(release, objects, secrecy);
     const ofRender = [
       ...made.render.warnings,
+      ...(made.notes ?? []),
       ...plan.invalid.map(invalidText),
       ...idleDeleteHooks(plan, release),
     ];
     const written = objects.map(keyOf);
     const staying = new Set(written.map(keyString));
     const prunes = spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
+    const running =
+      renderRef === release.status?.lastSuccessful?.renderRef
+        ? undefined
+        : await runningObjects(driver.session, release);
+    const reachesSecret = reachesSecretIn(objects);
+    const shown = leavesBelow(withAssignments({}, flagsOf(spec.content?.helm ?? {})));
     return {
+      changes:
+        'unreadable' in inventory
+          ? undefined
+          : changesOf({ objects, plan, secrecy }, { inventory, running, prunes }),
+      reachesSecret: shown.some(([, value]) => reachesSecret(String(value))) ? reachesSecret : undefined,
+      chart: made.chart?.title,
+      notes: () => notesOf(made),
       renderRef,
       inputs: made.inputs,
       written,
@@ -103,13 +134,39 @@ export async function check(
       .map((hint) => hint.replace(/:? ?a sync would fail with .*/, ''))
       .filter((hint) => hint !== '')
       .concat(
-        error.why.some((why) => why.includes(ALLOW_EMPTY)) ? ['if it may be empty, add --allow-empty'] : [],
+        FLAGS_FOR_FIELDS.flatMap(([field, hint]) =>
+          error.why.some((why) => why.includes(field)) ? hint : [],
+        ),
       );
     throw new CliProblem(`${error.message}, so nothing was changed`, {
       why: error.why,
       hints,
       cause: error.cause,
     });
+  }
+}
+
+/** Errors of a render name fields of the Release. */
+const FLAGS_FOR_FIELDS = [
+  [ALLOW_EMPTY, 'if it may be empty, add --allow-empty'],
+  ['content.remotes', 'the flag for spec.content.remotes is --remote URL'],
+  ['secretRef', 'the flag for secretRef is --secret-ref SECRET, or --sops-secret SECRET for SOPS'],
+] as const;
+
+function asIfRerendered(release: Release): Release {
+  const { chart } = release.status ?? {};
+  return chart === undefined
+    ? release
+    : { ...release, status: { ...release.status, chart: { ...chart, rerender: randomUUID() } } };
+}
+
+async function notesOf({ chart, secrets, listed }: LiveRender): Promise<string> {
+  try {
+    return (await chart?.notes([...secrets, ...listed])) ?? '';
+  } catch (error) {
+    if (!(error instanceof RenderError || error instanceof SourceError || error instanceof KubeError))
+      throw error;
+    return 'They cannot be rendered without secret values, or without an object that they look up. See templates/NOTES.txt of the chart.';
   }
 }
 

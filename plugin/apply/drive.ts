@@ -5,7 +5,7 @@ import type { KnownResults } from '../../engine/render/known.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { isForbidden, isUnserved, isAlreadyExists } from '../../kube/transport/errors.ts';
+import { ApiError, isForbidden, isUnserved, isAlreadyExists, unless } from '../../kube/transport/errors.ts';
 import { Bell } from '../../runtime/time/bell.ts';
 import { timerMs } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
@@ -22,6 +22,8 @@ import { type Session, withSession } from '../../client/session/session.ts';
 import { waitsFor } from '../release/syncPage.ts';
 import { serverVersion } from '../../kube/serverVersion.ts';
 import { type ObjectMeta, storeKey } from '../../api/object.ts';
+import { ownUser } from '../../kube/reviews.ts';
+import { useOwnLogins } from '../local/logins.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
@@ -47,6 +49,7 @@ export class Driver {
   readonly #call: Invocation;
   readonly #controller: LocalController | undefined;
   readonly #rights: Rights;
+  #user: Promise<string | undefined> | undefined;
   #presences: Presence[] = [];
   #apiState: Promise<ApiState> | undefined;
   #ruleSets: Promise<GlobalHealthRuleSet[]> | undefined;
@@ -63,11 +66,17 @@ export class Driver {
   static async use(call: Invocation, work: (driver: Driver) => Promise<number>): Promise<number> {
     const { flags, io } = call;
     const controller = flags.local && !flags.dryRun ? new LocalController() : undefined;
+    if (flags.local) useOwnLogins(io);
     try {
       return await withSession(flags, io.env, (session) => work(new Driver(call, session, controller)));
     } finally {
       await controller?.stop();
     }
+  }
+
+  /** Who runs the command; undefined if the API server does not say. */
+  user(): Promise<string | undefined> {
+    return (this.#user ??= ownUser(this.session.client).catch(unless((error) => error instanceof ApiError)));
   }
 
   /** @returns undefined also if the cluster does not know Releases */
@@ -91,7 +100,12 @@ export class Driver {
   /** Reads what a render needs, and `run` with `--local`, while the command still reads its files. They report what fails. */
   async readAhead(): Promise<void> {
     const local = this.#controller === undefined ? [] : [this.#readApiState(), this.#rights.mayWatchAll()];
-    await Promise.allSettled([this.discovery.all(), serverVersion(this.session.transport), ...local]);
+    await Promise.allSettled([
+      this.discovery.all(),
+      serverVersion(this.session.transport),
+      this.user(),
+      ...local,
+    ]);
   }
 
   /** The same for what depends on the Releases, while the command renders. */

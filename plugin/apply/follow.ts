@@ -4,7 +4,7 @@ import { textOf, warnTo } from '../cli/io.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { problemLines, printProblem } from '../cli/problemLines.ts';
 import { noController } from '../local/presence.ts';
-import { joinSections } from '../page/page.ts';
+import { field, joinSections, type Page } from '../page/page.ts';
 import type { SyncState } from '../../client/act/sync.ts';
 import { showProgress } from '../page/progress.ts';
 import { doneText, syncLines, syncPage, type SyncView } from '../release/syncPage.ts';
@@ -13,9 +13,16 @@ import type { Session } from '../../client/session/session.ts';
 import type { Run } from './drive.ts';
 import { isOver, withoutHopeless } from './hopeless.ts';
 import { verdictOn, type Written } from './verdict.ts';
+import { describe } from '../../api/object.ts';
+import { printable, wrap } from '../../client/text/text.ts';
+import { NO_METRICS } from '../../engine/health/assessment.ts';
+import { causeIn, Causes, inShort, shortDigests } from './causes.ts';
 
 /** For a controller that nobody has seen. */
 const PATIENCE_MS = 15_000;
+
+/** A log has no width, but its readers have. */
+export const LOG_WIDTH = 120;
 
 /** Thrown if no controller has reacted. */
 export class Unanswered extends CliProblem {
@@ -43,7 +50,7 @@ export async function followRollouts(
     isAsStored: run.controller !== undefined,
   };
   const since = io.now().getTime();
-  const rollouts = written.map((one) => new Rollout(one, run, since));
+  const rollouts = written.map((one) => new Rollout(one, run, since, new Causes(session, io)));
   const look = async (followed: Followed, now: number): Promise<SyncView[]> => {
     const views = await Promise.all(rollouts.map((one) => one.look(followed, now)));
     if (run.isUnseen && now - since > PATIENCE_MS && views.every(({ state }) => state.phase === 'queued'))
@@ -54,13 +61,30 @@ export async function followRollouts(
     showProgress(call, {
       changed: followed.changed,
       look: (now) => look(followed, now.getTime()),
-      frame: (views, page) => joinSections(views.map((view) => syncPage(view, page))),
+      frame: (views, page) => joinSections(views.map((view) => frameOf(view, page))),
+      width: LOG_WIDTH,
       lines: linesOf,
       tellsGone: false,
       isOver: (views) => views.every(({ state }) => isOver(state)),
       isTimed: true,
-    }),
+    }).finally(() => Promise.all(rollouts.map(({ causes }) => causes.stop()))),
   );
+}
+
+function frameOf({ causes = [], ...view }: SyncView, page: Page): string[] {
+  return [
+    ...syncPage({ ...view, release: inShort(view.release) }, page),
+    ...causes.flatMap((text) => field(page, 'Cause', text, 'bad')),
+  ];
+}
+
+/** The error says what a failed Release says. */
+function linesOfOne({ causes = [], ...view }: SyncView, now: Date): [string, string][] {
+  const lines = [...syncLines({ ...view, release: inShort(view.release) }, now)];
+  return [
+    ...lines.filter(([about]) => about !== 'release' || view.state.phase !== 'failed'),
+    ...causes.map((text, index): [string, string] => [index === 0 ? 'cause' : `cause ${index + 1}`, text]),
+  ];
 }
 
 function linesOf(views: readonly SyncView[], now: Date): Map<string, string> {
@@ -69,7 +93,7 @@ function linesOf(views: readonly SyncView[], now: Date): Map<string, string> {
       .filter(({ state }) => state.phase !== 'queued')
       .flatMap((view) =>
         Array.from(
-          syncLines(view, now),
+          linesOfOne(view, now),
           ([about, text]) =>
             [views.length === 1 ? about : `${view.release.metadata.name}: ${about}`, text] as const,
         ),
@@ -79,6 +103,7 @@ function linesOf(views: readonly SyncView[], now: Date): Map<string, string> {
 
 /** Follows one Release. */
 class Rollout {
+  readonly causes: Causes;
   readonly #written: Written;
   readonly #since: number;
   #controller: Run['controller'];
@@ -86,7 +111,8 @@ class Rollout {
   #rolledBackAt: number | undefined;
   #ended: SyncView | undefined;
 
-  constructor(written: Written, { controller }: Run, since: number) {
+  constructor(written: Written, { controller }: Run, since: number, causes: Causes) {
+    this.causes = causes;
     this.#written = written;
     this.#controller = controller;
     this.#since = since;
@@ -99,13 +125,14 @@ class Rollout {
     const judged = stored && (await this.#toJudge(stored));
     const state = this.#stateOf(stored, judged, now);
     const release = (isOver(state) ? judged : undefined) ?? stored ?? this.#written.release;
-    const view = {
+    const view: SyncView = {
       release,
       inventory: followed.inventoryOf(release),
       state,
       request: undefined,
       since: this.#since,
     };
+    view.causes = await this.causes.look(view);
     if (isOver(state)) this.#ended = view;
     return view;
   }
@@ -140,36 +167,72 @@ export async function reportRollouts(
   views: readonly SyncView[],
   hintsFor: (view: SyncView) => string[],
 ): Promise<number> {
-  const { io, paint } = call;
+  const { io } = call;
   for (const view of views.toSorted(
     (a, b) => Number(a.state.phase === 'failed') - Number(b.state.phase === 'failed'),
   )) {
     const { name, namespace = '' } = view.release.metadata;
-    if (view.release.status?.history?.slice(0, 2).some(({ number }) => number === 0) === true)
-      io.stdout.write(
-        `Release ${name} in ${namespace} has taken over existing objects. Version 0 has them as they were.\n`,
-      );
-    if (view.state.phase !== 'failed') {
-      io.stdout.write(`Release ${name} in ${namespace} is ready: ${doneText(view, io.now())}\n`);
-      continue;
-    }
-    const what = view.state.why.startsWith('RolledBack:') ? 'was rolled back' : 'failed';
-    const problem = new CliProblem(`the rollout of ${name} in ${namespace} ${what}`, {
-      why: view.state.why.split('\n'),
-      hints: hintsFor(view),
-    });
-    io.stderr.write(
-      textOf(
-        problemLines(problem, {
-          width: io.stderr.columns ?? Infinity,
-          paint: io.stderr.isTTY ? paint : (text) => text,
-        }),
-      ),
-    );
-    io.stdout.write('\n');
-    const { releaseWhy } = await import('../release/why.ts');
-    const flags = { ...call.flags, namespace, output: 'table' } as const;
-    await releaseWhy({ ...call, name, flags }).catch((error: unknown) => printProblem(error, io));
+    io.stdout.write(textOf(takeoverLines(view)));
+    for (const entry of 'unreadable' in view.inventory ? [] : view.inventory)
+      if (entry.health?.message?.startsWith(NO_METRICS) === true)
+        io.stderr.write(`Warning: ${printable(`${describe(entry)}: ${entry.health.message}`)}\n`);
+    if (view.state.phase === 'failed')
+      await reportFailure(call, view, { why: view.state.why, hints: hintsFor(view) });
+    else io.stdout.write(`Release ${name} in ${namespace} is ready: ${doneText(view, io.now())}\n`);
   }
   return views.some(({ state }) => state.phase === 'failed') ? 1 : 0;
+}
+
+function takeoverLines({ release: { metadata, status }, inventory, since }: SyncView): string[] {
+  const { history = [] } = status ?? {};
+  const isFirst = history.every(
+    ({ number, appliedAt }) => number <= 1 && Date.parse(appliedAt) > since - 2_000,
+  );
+  const hasWayBack = history.some(({ number }) => number === 0);
+  const hasTaken =
+    hasWayBack ||
+    (!('unreadable' in inventory) && inventory.some(({ existedBefore }) => existedBefore === true));
+  const subject = `Release ${metadata.name} in ${metadata.namespace ?? ''}`;
+  return isFirst && hasTaken
+    ? [`${subject} has taken over existing objects.${hasWayBack ? ' Version 0 has them as they were.' : ''}`]
+    : [];
+}
+
+/** If the command has shown the cause already, neither the error nor `why` repeats it. */
+async function reportFailure(
+  call: Invocation,
+  { release, causes = [] }: SyncView,
+  { why, hints }: { why: string; hints: string[] },
+): Promise<void> {
+  const { io, paint } = call;
+  const { name, namespace = '' } = release.metadata;
+  const told = new Set(causes.flatMap((text) => causeIn(text) ?? []));
+  const lines = shortDigests(why).split('\n');
+  const news = lines.filter((line) => !told.has(causeIn(line) ?? ''));
+  const isTold = news.length < lines.length;
+  const problem = new CliProblem(
+    `the rollout of ${name} in ${namespace} ${why.startsWith('RolledBack:') ? 'was rolled back' : 'failed'}`,
+    {
+      why: [...news, ...(isTold ? ['the cause is shown above'] : [])].flatMap((line) =>
+        io.stderr.isTTY ? line : wrap(line, LOG_WIDTH - '  why: '.length),
+      ),
+      hints: [
+        ...hints,
+        ...(isTold ? [`to see its state: kubectl convoy release why ${name} -n ${namespace}`] : []),
+      ],
+    },
+  );
+  io.stderr.write(
+    textOf(
+      problemLines(problem, {
+        width: io.stderr.columns ?? Infinity,
+        paint: io.stderr.isTTY ? paint : (text) => text,
+      }),
+    ),
+  );
+  if (isTold) return;
+  io.stdout.write('\n');
+  const { releaseWhy } = await import('../release/why.ts');
+  const flags = { ...call.flags, namespace, output: 'table' } as const;
+  await releaseWhy({ ...call, name, flags }).catch((error: unknown) => printProblem(error, io));
 }

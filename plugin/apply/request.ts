@@ -9,8 +9,11 @@ import { sameJson } from '../../engine/objects/value.ts';
 import { hasAddress } from '../../engine/source/place.ts';
 import type { Inputs } from '../../engine/waves/inputs.ts';
 import type { Written } from './verdict.ts';
-import type { Wanted } from './wanted.ts';
+import { hasSameInput, type Wanted } from './wanted.ts';
 import { isSameSpec, store } from './write.ts';
+import { parseDuration } from '../../api/duration.ts';
+import type { Flags } from '../cli/flags.ts';
+import { lastingDeadline } from './settings.ts';
 
 /** What the command knows about the source as it is now. */
 interface Known {
@@ -19,10 +22,28 @@ interface Known {
   /** The controller starts now, and so reads the source. */
   isFresh: boolean;
   retries: boolean;
+  /** Asks for new random values. */
+  rerenders: boolean;
 }
 
 /** A request does not change these. */
 const STAYS_FAILED: ReadonlySet<string> = new Set(['RolledBack', 'RolloutFailed', 'WaveFailed', 'Deleting']);
+
+/** Whether a command tries a version again that has failed. A pipeline that is run again cannot add `--retry`. */
+export function triesAgain(
+  { release, live }: Wanted,
+  renderRef: string | undefined,
+  { wait, deadlineMs }: Pick<Flags, 'wait' | 'deadlineMs'>,
+): boolean {
+  const { rollout } = live?.status ?? {};
+  if (live === undefined || (rollout?.state !== 'RolledBack' && rollout?.state !== 'Failed')) return false;
+  const isSame = renderRef === undefined ? hasSameInput(release, live) : renderRef === rollout.renderRef;
+  const before = deadlineMs === undefined ? lastingDeadline(live) : live.spec.healthAssessment?.deadline;
+  return (
+    isSame &&
+    (wait || parseDuration(release.spec.healthAssessment?.deadline ?? '') !== parseDuration(before ?? ''))
+  );
+}
 
 /** Stores a Release. Requests a sync only if the controller would not apply the present source without one, since that runs the hooks again. */
 export async function storeAndRequest(session: Session, wanted: Wanted, known: Known): Promise<Written> {
@@ -30,9 +51,13 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
   const { metadata, spec } = release;
   if (spec.suspend === true || spec.pin !== undefined)
     return { release: await store(session.client, wanted) };
-  const wish = { id: randomUUID(), force: known.retries && live !== undefined };
+  const wish = {
+    id: randomUUID(),
+    force: known.retries && live !== undefined,
+    ...(known.rerenders && { rerender: true as const }),
+  };
   const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), wish);
-  if ('join' in decision || sameJson(spec, live?.spec) || !needsFetch(release, known))
+  if ('join' in decision || (!known.rerenders && (sameJson(spec, live?.spec) || !needsFetch(release, known))))
     return await requestIfNeeded(session, { stored: await store(session.client, wanted), live }, known);
   // In the same write, or the new spec is applied with an old revision first.
   const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };

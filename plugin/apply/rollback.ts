@@ -24,6 +24,8 @@ import { isRollbackPin } from './wanted.ts';
 import { writeRelease } from './write.ts';
 import type { Invocation } from '../cli/command.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
+import { refuseOvertaken, withMark } from './mark.ts';
+import { withoutTimeout } from './settings.ts';
 
 /** Ends the mark of a pin that replaces one of `release pin`, so that no `apply` ends it either. */
 const HELD = ',held';
@@ -43,6 +45,7 @@ export const rollback = async (call: Invocation): Promise<number> => {
       const live = await getRelease(session, name);
       refuseEnding(live);
       refuseSuspended(live);
+      refuseOvertaken(live, read);
       const running = asked === undefined ? goodVersionBehindFailure(live) : undefined;
       if (running !== undefined) {
         io.stdout.write(staysText(live, running));
@@ -61,7 +64,9 @@ export const rollback = async (call: Invocation): Promise<number> => {
       };
       const release = await writeRelease(
         session.client,
-        { ...live, metadata, spec: { ...live.spec, pin } },
+        withMark({ ...live, metadata, spec: { ...withoutTimeout(live).spec, pin } }, live, {
+          by: await driver.user(),
+        }),
         live,
       );
       run.start([release]);

@@ -3,9 +3,12 @@ import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import type { ObjectMeta } from '../../api/object.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
-import type { HealthAssessment, ReleaseSpec } from '../../api/release.ts';
+import type { HealthAssessment, Release, ReleaseSpec } from '../../api/release.ts';
 import type { Flags } from '../cli/flags.ts';
 import { usageProblem } from '../../client/base/problem.ts';
+import { commandOf } from '../../api/command.ts';
+import { omit } from '../../engine/objects/value.ts';
+import { rollsBack } from '../../engine/rollout/rollout.ts';
 
 type Settings = Pick<
   Flags,
@@ -37,9 +40,38 @@ function withRoom(health: HealthAssessment): HealthAssessment {
   return isTooLong ? { ...health, stableFor: formatDuration(Math.floor(deadlineMs / 2000) * 1000) } : health;
 }
 
-export function withAllowEmpty(metadata: ObjectMeta, { allowEmpty }: Pick<Flags, 'allowEmpty'>): ObjectMeta {
-  if (allowEmpty === undefined) return metadata;
+/** @param isOwn whether an earlier command has set the annotation, for which alone it has held */
+export function withAllowEmpty(
+  metadata: ObjectMeta,
+  { allowEmpty }: Pick<Flags, 'allowEmpty'>,
+  isOwn: boolean,
+): ObjectMeta {
+  if (allowEmpty === undefined)
+    return isOwn ? { ...metadata, annotations: omit(metadata.annotations ?? {}, ALLOW_EMPTY) } : metadata;
   return { ...metadata, annotations: { ...metadata.annotations, [ALLOW_EMPTY]: String(allowEmpty) } };
+}
+
+/** The deadline that a Release has apart from any `--timeout`, which holds for one command. */
+export function lastingDeadline(live: Release | undefined): string {
+  return commandOf(live)?.deadline ?? live?.spec.healthAssessment?.deadline ?? DEADLINE;
+}
+
+export function withoutTimeout(live: Release): Release {
+  const { healthAssessment: health } = live.spec;
+  if (health?.deadline === undefined) return live;
+  return {
+    ...live,
+    spec: { ...live.spec, healthAssessment: { ...health, deadline: lastingDeadline(live) } },
+  };
+}
+
+/** The protections that a Release has switched off, each with the flag that switches it on. */
+export function protectionsOff({ metadata, spec }: Release): string[] {
+  return [
+    spec.healthAssessment === undefined && 'health is not checked (--health)',
+    !rollsBack(spec.failurePolicy?.rollback) && 'nothing is rolled back (--rollback)',
+    metadata.annotations?.[ALLOW_EMPTY] === 'true' && 'its source may be empty (--allow-empty=false)',
+  ].filter((text) => text !== false);
 }
 
 /** A longer deadline also holds for the hooks of a chart, or a migration would be stopped halfway. */

@@ -1,4 +1,4 @@
-import { hash } from 'node:crypto';
+import { createHmac, hash, randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import pMap from 'p-map';
 import { Header } from 'tar/header';
@@ -10,9 +10,10 @@ import type { Release } from '../../api/release.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { KubeClient } from '../../kube/client.ts';
 import { resourcePath, SECRETS } from '../../kube/resource.ts';
-import { isAlreadyExists, isConflict, isNotFound, unless } from '../../kube/transport/errors.ts';
+import { isAlreadyExists, isConflict, isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { Session } from '../../client/session/session.ts';
+import { valuesOfVersion } from '../../engine/status/versionValues.ts';
 
 const TYPE = 'convoy.kumodo.io/source.v1';
 const KEY = 'files.tar.gz';
@@ -24,8 +25,40 @@ const WRITE = { fieldManager: 'kubectl-convoy' };
 
 type Named = Pick<Release, 'metadata'>;
 
-/** Files as Secrets, whose names follow from the content. */
-export function secretsOf(release: Named, files: readonly SourceFile[]): KubeObject[] {
+/**
+ * The name of an upload follows from its content and a random key. The role `view` can read the names in the Release, but the key is
+ * only on the Secrets, so nobody can test guesses of a password.
+ */
+export interface Uploader extends Named {
+  key: string;
+  /** Format 4 had no key. Such a name stays until its content changes. */
+  names: ReadonlySet<string>;
+}
+
+const KEY_OF_NAMES = 'convoy.kumodo.io/name-key';
+
+export async function uploaderOf(
+  release: Named,
+  live: Release | undefined,
+  client: KubeClient | undefined,
+): Promise<Uploader> {
+  const names = live === undefined ? [] : uploadNames(live);
+  // A dry run needs no right to list Secrets.
+  const existing =
+    (names.length > 0 && client && (await findUploads(client, release).catch(unless(isForbidden)))) || [];
+  const [key = randomUUID()] = existing.flatMap(({ metadata }) =>
+    names.includes(metadata.name) ? (metadata.annotations?.[KEY_OF_NAMES] ?? []) : [],
+  );
+  return { metadata: release.metadata, key, names: new Set(names.map(withoutPart)) };
+}
+
+/** Without the end that depends on the compression. */
+export function withoutPart(name: string): string {
+  return name.replace(/(-source-\w{16})-\w{8}$/, '$1');
+}
+
+/** Files as Secrets. */
+export function secretsOf(release: Uploader, files: readonly SourceFile[]): KubeObject[] {
   const tar = Buffer.concat([
     ...files.toSorted((a, b) => (a.path < b.path ? -1 : 1)).flatMap(entryOf),
     Buffer.alloc(2 * BLOCK),
@@ -45,7 +78,7 @@ export function sourceOf(uploads: readonly KubeObject[]): Release['spec']['sourc
 }
 
 /** One value of a chart as a Secret, with the key `value`. */
-export function secretOfValue(release: Named, text: string): KubeObject {
+export function secretOfValue(release: Uploader, text: string): KubeObject {
   const value = Buffer.from(text);
   return secretOf(release, nameOf(release, 'value', value), { value });
 }
@@ -58,17 +91,34 @@ export function isUploadedValue({ kind, name }: { kind: string; name: string }):
   return kind === 'Secret' && /-value-[0-9a-f]{16}$/.test(name);
 }
 
-function nameOf({ metadata }: Named, what: string, content: Buffer): string {
-  return `${shortened(metadata.name, 200)}-${what}-${hash('sha256', content).slice(0, 16)}`;
+function nameOf({ metadata, key, names }: Uploader, what: string, content: Buffer): string {
+  const digest = hash('sha256', content);
+  const nameWith = (id: string): string => `${shortened(metadata.name, 200)}-${what}-${id.slice(0, 16)}`;
+  return nameWith(
+    names.has(nameWith(digest)) ? digest : createHmac('sha256', key).update(digest).digest('hex'),
+  );
 }
 
-function secretOf({ metadata }: Named, name: string, keys: Record<string, Buffer>): KubeObject {
+function secretOf(
+  { metadata, key: ofNames }: Uploader,
+  name: string,
+  keys: Record<string, Buffer>,
+): KubeObject {
   const labels = { [MANAGED_BY_LABEL]: MANAGED_BY, [SOURCE_LABEL]: labelValue(metadata.name) };
   const data = Object.fromEntries(
     Object.entries(keys).map(([key, bytes]) => [key, bytes.toString('base64')]),
   );
   return {
-    ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: metadata.namespace ?? '', labels } },
+    ...{
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: {
+        name,
+        namespace: metadata.namespace ?? '',
+        labels,
+        annotations: { [KEY_OF_NAMES]: ofNames },
+      },
+    },
     ...{ type: TYPE, immutable: true, data },
   };
 }
@@ -137,13 +187,16 @@ export async function upload(
   return [...kept, ...(await pMap(missing, create, { concurrency: CONCURRENCY }))];
 }
 
-/** Gives the uploads that the Release names to it, and deletes the others: a rollback uses a stored render, not the files. */
+/** Keeps the uploads that the Release names, and the values of its history. Earlier files go: a rollback uses a stored render. */
 export async function settleUploads(
   client: KubeClient,
   release: Release,
   uploads: readonly KubeObject[],
 ): Promise<void> {
-  const names = uploadNames(release);
+  const earlier = (release.status?.history ?? []).map((entry) => ({
+    spec: { source: {}, content: { helm: valuesOfVersion(entry) ?? {} } },
+  }));
+  const names = [release, ...earlier].flatMap(uploadNames);
   const isUsed = ({ metadata }: KubeObject): boolean => names.includes(metadata.name);
   const patch = { type: 'merge', patch: { metadata: { ownerReferences: [ownedBy(release)] } } } as const;
   const ownerless = uploads.filter((one) => isUsed(one) && one.metadata.ownerReferences === undefined);

@@ -19,9 +19,19 @@ import { filesOf } from '../../source/read/unpack.ts';
 import type { Flags } from '../cli/flags.ts';
 import type { Named } from './files.ts';
 import { isPipe } from './pipes.ts';
-import { isUploadedSource, isUploadedValue, secretOfValue, secretsOf, sourceOf } from './uploads.ts';
+import {
+  isUploadedSource,
+  isUploadedValue,
+  secretOfValue,
+  secretsOf,
+  sourceOf,
+  type Uploader,
+} from './uploads.ts';
+import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { VALUE_FIELDS, valuesOfVersion, versionBehindSpec } from '../../engine/status/versionValues.ts';
 
-type Helm = NonNullable<Content['helm']>;
+export type Helm = NonNullable<Content['helm']>;
 type SetField = (typeof SET_FIELDS)[number];
 
 export interface ValuesWish {
@@ -59,10 +69,38 @@ export async function valuesOfHelm(
     : undefined;
 }
 
+/** With `--reuse-values`, a command starts from the values of the version that runs. @throws CliProblem if they are not recorded */
+export function withRunningValues(live: Release, { flags }: ValuesWish): ReleaseSpec {
+  const { metadata, spec, status } = live;
+  const version =
+    flags.reuseValues && !flags.resetValues && contentTypeOf(spec) === 'helm'
+      ? versionBehindSpec(live)
+      : undefined;
+  if (version === undefined) return spec;
+  // Those of version 0 are in the record of Helm.
+  const values = version.revision === BEFORE_TAKEOVER ? {} : valuesOfVersion(version);
+  if (values !== undefined)
+    return {
+      ...spec,
+      content: { ...spec.content, helm: { ...omit(spec.content?.helm ?? {}, ...VALUE_FIELDS), ...values } },
+    };
+  if (spec.pin === undefined && status?.rollout?.state !== 'RolledBack') return spec;
+  throw new CliProblem(
+    `--reuse-values would undo the rollback of Release ${metadata.name}, so nothing was changed`,
+    {
+      why: [
+        'the values of the version that runs are not recorded, and the Release has those of the version that was taken back',
+      ],
+      hints: ['give all values once, without --reuse-values'],
+    },
+  );
+}
+
 /** Values replace those of an earlier command, and are added to those of a Release in the files (docs/guides/apply.md, "Values"). */
 export async function withValues(
   release: Release,
   wish: ValuesWish,
+  uploader: Uploader,
 ): Promise<{ spec: ReleaseSpec; uploads: KubeObject[]; notes: string[] }> {
   const { flags, named, written } = wish;
   const { spec } = release;
@@ -84,8 +122,8 @@ export async function withValues(
   }
   // As in helm, --reset-values wins.
   const keeps = !flags.resetValues && (written !== undefined || flags.reuseValues);
-  const filed = await withFiles(release, keeps ? withoutReplaced(before, wish) : bare, wish);
-  const { helm, uploads } = withLiterals(release, withSets(filed.helm, wish), wish);
+  const filed = await withFiles(uploader, keeps ? withoutReplaced(before, wish) : bare, wish);
+  const { helm, uploads } = withLiterals(uploader, withSets(filed.helm, wish), wish);
   const isOverridden = named.values.length > 0 && helm.valuesSource !== undefined && hasValuesFrom(helm);
   return {
     spec: { ...spec, content: { ...spec.content, helm } },
@@ -141,7 +179,7 @@ function setsThatStay(
 }
 
 /** Replaces lists, and leaves out empty ones. */
-function withLists(helm: Helm, lists: Partial<Record<keyof Helm, unknown>>): Helm {
+export function withLists(helm: Helm, lists: Partial<Record<keyof Helm, unknown>>): Helm {
   const fields = Object.entries({ ...helm, ...lists });
   return Object.fromEntries(
     fields.filter(([, value]) => value !== undefined && !(Array.isArray(value) && value.length === 0)),
@@ -158,7 +196,7 @@ function withSets(helm: Helm, { flags, named }: ValuesWish): Helm {
 }
 
 async function withFiles(
-  release: Release,
+  release: Uploader,
   helm: Helm,
   { flags, named, client }: ValuesWish,
 ): Promise<Valued> {
@@ -207,7 +245,7 @@ async function uploadedFiles(
 }
 
 /** A printed Release can name no upload, so it has the texts themselves. */
-function withLiterals(release: Release, helm: Helm, { flags, named: { literals } }: ValuesWish): Valued {
+function withLiterals(release: Uploader, helm: Helm, { flags, named: { literals } }: ValuesWish): Valued {
   if (flags.output !== 'table') {
     const texts = literals.map(({ path, text }) => `${path}=${text.replaceAll(/[,{\\]/g, '\\$&')}`);
     return { helm: withLists(helm, { setString: [...(helm.setString ?? []), ...texts] }), uploads: [] };
@@ -219,14 +257,14 @@ function withLiterals(release: Release, helm: Helm, { flags, named: { literals }
   );
 }
 
-function withValuesFrom(
-  release: Release,
+export function withValuesFrom(
+  release: Uploader,
   helm: Helm,
-  texts: readonly { text: string; targetPath?: string }[],
+  texts: readonly { text: string; targetPath?: string; literal?: boolean }[],
 ): Valued {
-  const added = texts.map(({ text, targetPath }) => {
+  const added = texts.map(({ text, targetPath, literal = true }) => {
     const secret = secretOfValue(release, text);
-    const place = targetPath !== undefined && { targetPath, literal: true };
+    const place = targetPath !== undefined && { targetPath, literal };
     return { secret, entry: { kind: 'Secret', name: secret.metadata.name, key: 'value', ...place } };
   });
   const earlier = helm.valuesFrom?.filter((one) => !added.some(({ entry }) => sameJson(entry, one))) ?? [];

@@ -1,18 +1,20 @@
 import { isDeepStrictEqual } from 'node:util';
-import { ROLLBACK_PIN, SYNC } from '../../api/annotations.ts';
+import { ALLOW_EMPTY, COMMAND, ROLLBACK_PIN, SYNC } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
 import { managedFieldsOf } from '../../engine/drift/mark.ts';
-import { omit } from '../../engine/objects/value.ts';
+import { omit, sameJson } from '../../engine/objects/value.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { readContent } from './files.ts';
 import { remoteSource } from './remote.ts';
-import { withAllowEmpty, withHookTime, withRemoteLogin, withSettings } from './settings.ts';
-import { secretsOf, sourceOf, uploadNames } from './uploads.ts';
-import { namesValues, valuesOfHelm, type ValuesWish, withValues } from './values.ts';
-import { pinnedNumber } from '../../engine/rollout/renders.ts';
+import { withoutTimeout, withAllowEmpty, withHookTime, withRemoteLogin, withSettings } from './settings.ts';
+import { secretsOf, sourceOf, type Uploader, uploaderOf, uploadNames, withoutPart } from './uploads.ts';
+import { namesValues, valuesOfHelm, type ValuesWish, withRunningValues, withValues } from './values.ts';
+import { BEFORE_TAKEOVER, pinnedNumber } from '../../engine/rollout/renders.ts';
+import { versionBehindSpec } from '../../engine/status/versionValues.ts';
+import { withoutSecretSets } from './secretSets.ts';
 
 export const APPLY_MANAGER = 'kubectl-convoy';
 
@@ -27,12 +29,14 @@ export interface Wanted {
   isNew: boolean;
   isFromFile: boolean;
   /** The same wish on top of another state of the Release. */
-  again: (live: Release | undefined) => Promise<Wanted>;
+  again: (live: Release | undefined, more?: Pick<Wish, 'reachesSecret'>) => Promise<Wanted>;
 }
 
 export interface Wish extends ValuesWish {
   metadata: Pick<ObjectMeta, 'name' | 'namespace'>;
   live: Release | undefined;
+  /** Known after a first render. */
+  reachesSecret?: (value: string) => boolean;
   /** Finds out what a folder in Git is. */
   typeOf: (release: Release) => Promise<NonNullable<Content['type']>>;
 }
@@ -40,13 +44,22 @@ export interface Wish extends ValuesWish {
 /** @throws CliProblem, RenderError */
 export async function wantedOf(wish: Wish): Promise<Wanted> {
   const { written, live, named, flags } = wish;
-  const metadata = withAllowEmpty(metadataOf(wish), flags);
+  const metadata = withAllowEmpty(
+    metadataOf(wish),
+    flags,
+    written === undefined && `f:${ALLOW_EMPTY}` in ownKeysOf(live, 'annotations'),
+  );
+  const uploader = await uploaderOf({ metadata }, live, wish.client);
   const base: Release = { apiVersion: API_VERSION, kind: 'Release', ...live, metadata, spec: startOf(wish) };
   const isNew = (written ?? live) === undefined;
   const set = { ...base, spec: withSettings(base.spec, flags, isNew) };
-  const { spec: valued, uploads: ofValues, notes } = await withValues(set, wish);
+  const { spec: valued, uploads: ofValues, notes } = await withValues(set, wish, uploader);
   const hasFiles = named.texts.length + named.folders.length > 0;
-  const { spec, uploads } = await (hasFiles ? withFiles : withRemote)({ ...set, spec: valued }, wish);
+  const { spec, uploads } = await (hasFiles ? withFiles : withRemote)(
+    { ...set, spec: valued },
+    wish,
+    uploader,
+  );
   if (Object.keys(spec.source).length === 0)
     throw usageProblem(
       `Release ${metadata.name} does not exist, and has nothing to apply`,
@@ -57,29 +70,69 @@ export async function wantedOf(wish: Wish): Promise<Wanted> {
       '--values, --set and the like need a chart',
       'remove them, or name a folder with a Chart.yaml',
     );
-  const ofHelm = isNew && contentTypeOf(spec) === 'helm' ? await valuesOfHelm(metadata, wish) : undefined;
+  const runsAsBefore =
+    isNew ||
+    (flags.reuseValues &&
+      written === undefined &&
+      live !== undefined &&
+      versionBehindSpec(live)?.revision === BEFORE_TAKEOVER);
+  const ofHelm =
+    runsAsBefore && contentTypeOf(spec) === 'helm' ? await valuesOfHelm(metadata, wish) : undefined;
   if (ofHelm !== undefined)
     return await wantedOf({ ...wish, named: { ...named, values: [ofHelm, ...named.values] } });
-  const again = (other: Release | undefined): Promise<Wanted> => wantedOf({ ...wish, live: other });
-  const wanted = {
-    release: { ...base, spec: withHookTime(spec, flags) },
-    live,
-    again,
-    isNew,
-    isFromFile: written !== undefined,
-    uploads: [...uploads, ...ofValues],
-    notes: contentTypeOf(spec) === 'helm' ? notes : [],
-  };
+  const again: Wanted['again'] = (other, more) => wantedOf({ ...wish, ...more, live: other });
+  const wanted = withSecretsMoved(
+    {
+      release: { ...base, spec: withHookTime(spec, flags) },
+      live,
+      again,
+      isNew,
+      isFromFile: written !== undefined,
+      uploads: [...uploads, ...ofValues],
+      notes: contentTypeOf(spec) === 'helm' ? notes : [],
+    },
+    wish,
+    uploader,
+  );
   return endsPin(wanted) ? unpinned(wanted) : wanted;
+}
+
+/** Format 4 left them in the Release. Moving them is a new input, with hooks and new random values, so it waits for one. */
+function withSecretsMoved(
+  wanted: Wanted,
+  { flags, live, written, reachesSecret }: Wish,
+  uploader: Uploader,
+): Wanted {
+  const { release, uploads, notes } = wanted;
+  const { content } = release.spec;
+  if (content?.helm === undefined || flags.output !== 'table') return wanted;
+  const moved = withoutSecretSets(uploader, content.helm, {
+    before: live?.spec.content?.helm,
+    written: written?.spec.content?.helm,
+    reachesSecret,
+  });
+  if (sameJson(moved.helm, content.helm)) return wanted;
+  if (live !== undefined && hasSameInput(release, live))
+    return {
+      ...wanted,
+      notes: [...notes, 'it shows a password of --set, which moves to a Secret with the next change'],
+    };
+  const spec = { ...release.spec, content: { ...content, helm: moved.helm } };
+  return { ...wanted, release: { ...release, spec }, uploads: [...uploads, ...moved.uploads] };
+}
+
+/** The keys that earlier commands have written, each after `f:`. */
+function ownKeysOf(live: Release | undefined, field: 'labels' | 'annotations'): Record<string, unknown> {
+  const own = live && managedFieldsOf(live).find(({ manager }) => manager === APPLY_MANAGER);
+  return own?.fieldsV1?.['f:metadata']?.[`f:${field}`] ?? {};
 }
 
 /** A file replaces the labels and annotations of the file before. Those of others stay. */
 function metadataOf({ metadata, written, live }: Wish): ObjectMeta {
-  const own = written && live && managedFieldsOf(live).find(({ manager }) => manager === APPLY_MANAGER);
   const both = (field: 'labels' | 'annotations'): object => {
-    const before = own?.fieldsV1?.['f:metadata']?.[`f:${field}`] ?? {};
+    const before = ownKeysOf(written && live, field);
     const kept = Object.entries(live?.metadata[field] ?? {}).filter(
-      ([key]) => key === ROLLBACK_PIN || key === SYNC || before[`f:${key}`] === undefined,
+      ([key]) => key === ROLLBACK_PIN || key === SYNC || key === COMMAND || before[`f:${key}`] === undefined,
     );
     const all = { ...Object.fromEntries(kept), ...written?.metadata[field] };
     return Object.keys({ ...live?.metadata[field], ...all }).length === 0 ? {} : { [field]: all };
@@ -88,8 +141,10 @@ function metadataOf({ metadata, written, live }: Wish): ObjectMeta {
 }
 
 /** A file replaces the spec, except for what people on call have set. */
-function startOf({ written, live }: Wish): ReleaseSpec {
-  if (written === undefined) return live?.spec ?? { source: {} };
+function startOf(wish: Wish): ReleaseSpec {
+  const { written, live } = wish;
+  if (written === undefined)
+    return live === undefined ? { source: {} } : withRunningValues(withoutTimeout(live), wish);
   const { pin, suspend, suspendReason } = live?.spec ?? {};
   const suspension = written.spec.suspend === undefined &&
     suspend === true && { suspend, ...(suspendReason !== undefined && { suspendReason }) };
@@ -99,9 +154,10 @@ function startOf({ written, live }: Wish): ReleaseSpec {
 async function withFiles(
   release: Release,
   { named, written, flags }: Wish,
+  uploader: Uploader,
 ): Promise<{ spec: ReleaseSpec; uploads: KubeObject[] }> {
   const { files, type, path } = await readContent(named, release.spec, written !== undefined);
-  const uploads = secretsOf(release, files);
+  const uploads = secretsOf(uploader, files);
   const { type: _, path: __, ...content } = release.spec.content ?? {};
   if (named.texts.length + named.folders.length > 1 || named.folders.length === 0) {
     // These patterns are relative to a folder, and were used when it was read.
@@ -150,13 +206,16 @@ export function isRollbackPin(release: Release, suffix = ''): boolean {
 
 /** The user has gone back from one input, and now gives another. */
 function endsPin({ release, live }: Wanted): boolean {
+  return live !== undefined && isRollbackPin(release) && !hasSameInput(release, live);
+}
+
+export function hasSameInput(one: Release, other: Release): boolean {
   const inputOf = ({ spec }: Release): unknown => [
-    // Without the ends that depend on the compression.
-    uploadNames({ spec }).map((name) => name.replace(/(-source-\w{16})-\w{8}$/, '$1')),
+    uploadNames({ spec }).map(withoutPart),
     spec.source.secret === undefined && spec.source,
-    { ...spec.content, helm: { ...spec.content?.helm, valuesSource: undefined } },
+    { ...spec.content, helm: { ...spec.content?.helm, valuesSource: undefined, hookTimeout: undefined } },
   ];
-  return live !== undefined && isRollbackPin(release) && !isDeepStrictEqual(inputOf(release), inputOf(live));
+  return isDeepStrictEqual(inputOf(one), inputOf(other));
 }
 
 function unpinned(wanted: Wanted): Wanted {

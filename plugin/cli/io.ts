@@ -22,6 +22,8 @@ export interface Io {
   stdout: Sink;
   stderr: Sink;
   stdin: AsyncIterable<Uint8Array>;
+  /** Whether stdin is a terminal. */
+  hasKeyboard?: () => boolean;
   env: NodeJS.ProcessEnv;
   now(): Date;
   /**
@@ -42,6 +44,7 @@ export function processIo(): Io {
     stderr: sinkOf(process.stderr),
     // Opened lazily: an open stdin would keep the process alive even if no command reads it.
     stdin: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() },
+    hasKeyboard: () => process.stdin.isTTY,
     env: process.env,
     now: () => new Date(),
     onInterrupt,

@@ -15,13 +15,23 @@ const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS };
 export const doctor: Command = async (call) => {
   const { flags, io } = call;
   const facts = await withSession(flags, io.env, (session) => readFacts(session, () => io.now()));
-  const results = Object.entries(CHECKS).map(([check, run]) => ({ check, findings: run(facts) }));
+  const results = Object.entries(isOnlyLocal(facts) ? CONTENT_CHECKS : CHECKS).map(([check, run]) => ({
+    check,
+    findings: run(facts),
+  }));
   const findings = results.flatMap((result) => result.findings);
   const passed = results.filter((result) => result.findings.length === 0).length;
   const data = { findings, passed, notChecked: facts.unread };
   await printResult(call, data, (layout) => page(layout, findings, passed, facts));
   return findings.some(({ severity }) => severity === 'error') ? 1 : 0;
 };
+
+/** Nothing is installed, and nothing needs to be. */
+function isOnlyLocal({ controllers, webhooks, configurations, releases, fleets, sets }: Facts): boolean {
+  const isBare =
+    configurations.size === 0 && [controllers, webhooks, fleets, sets].every(({ length }) => length === 0);
+  return isBare && releases.length > 0 && releases.every(({ status }) => status?.local !== undefined);
+}
 
 function page(layout: Page, findings: Finding[], passed: number, facts: Facts): string[] {
   const { paint } = layout;
@@ -33,7 +43,12 @@ function page(layout: Page, findings: Finding[], passed: number, facts: Facts): 
     ...fix.map((line) => `  ${paint('fix:', 'dim')} ${line}`),
   ]);
   const unread = facts.unread.length === 0 ? '' : `; you may not read ${facts.unread.join(', ')}`;
-  return joinSections([...sections, [`${paint('✔', 'good')} ${count(passed, 'check')} passed${unread}`]]);
+  return joinSections([
+    ...sections,
+    [
+      `${paint('✔', 'good')} ${count(passed, 'check')} passed${isOnlyLocal(facts) ? '; no controller is installed, and all Releases use --local' : ''}${unread}`,
+    ],
+  ]);
 }
 
 function capitalized(text: string): string {

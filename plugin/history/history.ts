@@ -13,10 +13,12 @@ import { readinessOf } from '../../client/state/readiness.ts';
 /** `release history NAME [show N | diff N M]`: lists the stored renders of a Release, shows one, or compares two. */
 export const releaseHistory: Command = async (invocation) => {
   const [word, first, second, ...more] = invocation.words;
+  if (invocation.flags.showValues && word !== 'show')
+    throw usageProblem('--show-values needs a version', 'add: show NUMBER');
   if (word === undefined) return await list(invocation);
   if (word === 'show' && first !== undefined && second === undefined) {
-    const { showRender } = await import('./renders.ts');
-    return await showRender(invocation, first);
+    const { showRender, showValues } = await import('./renders.ts');
+    return await (invocation.flags.showValues ? showValues : showRender)(invocation, first);
   }
   if (word === 'diff' && first !== undefined && second !== undefined && more.length === 0) {
     const { diffRenders } = await import('./renders.ts');

@@ -79,9 +79,14 @@ export function historyTable(
   const columns: Column<HistoryEntry>[] = [
     { header: 'NUMBER', cell: ({ number }) => String(number) },
     { header: 'RENDER', cell: ({ renderRef }) => digest(renderRef) },
-    { header: 'REVISION', cell: ({ revision }) => digest(revision), shrinkTo: 12, dropAt: 1 },
+    {
+      header: 'REVISION',
+      cell: ({ revision, command }) => (wide ? undefined : command?.input) ?? digest(revision),
+      shrinkTo: 12,
+      dropAt: 1,
+    },
     { header: 'APPLIED', cell: ({ appliedAt }) => ago(appliedAt, now) },
-    { header: 'BY', cell: ({ by }) => by ?? '-', shrinkTo: 8, dropAt: 2 },
+    { header: 'BY', cell: ({ by, command }) => by ?? command?.by ?? '-', shrinkTo: 8, dropAt: 2 },
     { header: 'NOW', cell: (entry) => rolesOf(entry, release).join(', ') },
   ];
   return entries.length === 0 ? [] : table(columns, entries, options);

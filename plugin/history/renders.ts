@@ -2,7 +2,7 @@ import { compareRenders, readRender, type ShownRender } from '../../client/histo
 import type { Invocation } from '../cli/command.ts';
 import { dataText, objectsText, outputOf } from '../cli/printObjects.ts';
 import { withSession } from '../../client/session/session.ts';
-import { printableLines } from '../../client/text/text.ts';
+import { printable, printableLines } from '../../client/text/text.ts';
 import { printResult } from '../page/print.ts';
 import { historyDiffData, historyDiffPage } from './pages.ts';
 import { nameOf, parseReference } from '../../client/history/stored.ts';
@@ -26,6 +26,19 @@ export async function showRender({ flags, io, name = '' }: Invocation, which: st
   const reference = parseReference(which, 'show');
   const shown = await withSession(flags, io.env, (session) => readRender(session, name, reference));
   io.stdout.write(await (output === 'table' ? renderText(shown) : objectsText(shown.objects, output)));
+  return 0;
+}
+
+/** `release history NAME show N --show-values` */
+export async function showValues({ flags, io, name = '' }: Invocation, which: string): Promise<number> {
+  const output = outputOf(flags, 'table', 'json', 'yaml');
+  const reference = parseReference(which, 'show');
+  const { readValues } = await import('../../client/history/values.ts');
+  const { values, notes } = await withSession(flags, io.env, (session) =>
+    readValues(session, name, reference),
+  );
+  for (const note of notes) io.stderr.write(`Warning: ${printable(note)}\n`);
+  io.stdout.write(await dataText(values, output === 'json' ? 'json' : 'yaml'));
   return 0;
 }
 

@@ -44,6 +44,8 @@ import { refuseEndingTypes } from './endingTypes.ts';
 import { requireNodes } from './nodes.ts';
 import { ensurePushSecret } from './pushSecret.ts';
 import { register } from './registration.ts';
+import { textOf } from '../cli/io.ts';
+import { unservedWarning } from './localReleases.ts';
 
 const DEFAULT_TIMEOUT_MS = 300_000;
 
@@ -235,6 +237,8 @@ async function bring(change: Change, onFirstWrite: () => void): Promise<void> {
       flags.members.length === 0 ? own : `${own}. Fleets in ${where} may update ${flags.members.join(', ')}`;
     return removed.length === 0 ? rights : `${rights}. The earlier grant is removed: ${removed.join(', ')}`;
   });
+  // Once the controller runs, nothing shows which Releases were local.
+  const unserved = given.includes('--act-as-controller') ? [] : await unservedWarning(session, settings);
   if (settings.receivesPushes === true)
     await steps.run('pushes', () => ensurePushSecret(client, settings.namespace));
   await (before === undefined ? applyObjects : upgradePrograms)(client, parts.programs, options);
@@ -246,6 +250,7 @@ async function bring(change: Change, onFirstWrite: () => void): Promise<void> {
   });
   await removeOld(session, before, objects);
   io.stdout.write(`\nConvoy works.\n${leftOut}${before === undefined && grant === 'none' ? NO_RIGHTS : ''}`);
+  io.stderr.write(textOf(unserved));
 }
 
 function requireVersion(version: string | undefined): void {

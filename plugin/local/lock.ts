@@ -138,8 +138,10 @@ function machine(): string {
   return hash('sha256', [hostname(), ...parts].join()).slice(0, 16);
 }
 
+export class LeaseLost extends CliProblem {}
+
 function leaseLost(name: string, reason: unknown): CliProblem {
-  return new CliProblem(`this command has stopped working on Release ${name}`, {
+  return new LeaseLost(`this command has stopped working on Release ${name}`, {
     why: [reason instanceof Error ? reason.message : String(reason)],
     hints: ['check the connection to the API server, and repeat the command to continue'],
   });

@@ -16,6 +16,8 @@ export type Presence =
   | { is: 'likely'; how: string }
   /** There may still be one without a Lease, or one that the user may not see. */
   | { is: 'unseen' }
+  /** One is installed, but has no ready pod and no Lease. */
+  | { is: 'down' }
   | { is: 'impossible' };
 
 /** Enough to meet a Release that a controller has reconciled. */
@@ -28,20 +30,22 @@ export async function presenceIn(session: Session, namespace: string): Promise<P
   ]);
   if (releases === undefined) return { is: 'impossible' };
   const manages = (one: Program): boolean => (namespaceOf(one) ?? namespace) === namespace;
-  const installed = deployments.find((one) => manages(one) && one.spec.replicas !== 0)?.metadata;
+  const wanted = deployments.filter((one) => manages(one) && one.spec.replicas !== 0);
+  const installed = wanted.find(({ status }) => (status?.availableReplicas ?? 0) > 0)?.metadata;
   if (installed !== undefined)
     return { is: 'there', how: `it is the Deployment ${installed.name} in ${installed.namespace ?? ''}` };
   const reconciled = releases.items.filter(
     ({ status }) => status !== undefined && status.local === undefined,
   );
   const elsewhere = deployments.filter((one) => !manages(one)).map(({ metadata }) => metadata.namespace);
-  const usual = ['convoy-system', namespace]
+  const usual = ['convoy-system', namespace, ...wanted.flatMap(({ metadata }) => metadata.namespace ?? [])]
     .filter((where) => !elsewhere.includes(where))
     .flatMap((where) => [`${where}/convoy-controller`, `${where}/convoy-controller-0`]);
   const leases = [...new Set([...reconciled.flatMap((release) => leaseOf(release) ?? []), ...usual])];
   const read = await Promise.all(leases.map((id) => readLiveness(session, id, () => undefined)));
   const held = leases.find((_, index) => (read[index]?.validMs ?? 0) > 0);
   if (held !== undefined) return { is: 'there', how: `it holds the Lease ${held}` };
+  if (wanted.length > 0) return { is: 'down' };
   const unelected = reconciled.find(({ status }) => status?.lease === '')?.metadata.name;
   return unelected === undefined
     ? { is: 'unseen' }
@@ -64,7 +68,9 @@ export function requireFitting(
   { local, force }: { local: boolean; force: boolean },
 ): void {
   if (!local) {
-    const isLocal = presence.is === 'unseen' && live.some(({ status }) => status?.local !== undefined);
+    const isLocal =
+      (presence.is === 'unseen' || presence.is === 'down') &&
+      live.some(({ status }) => status?.local !== undefined);
     if (presence.is === 'impossible' || isLocal) throw noController(namespace);
   } else if (presence.is === 'there' || (presence.is === 'likely' && !force))
     throw new CliProblem(`--local cannot be used, because a controller manages the namespace ${namespace}`, {

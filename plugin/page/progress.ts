@@ -1,12 +1,13 @@
 import type { NextChange } from '../../client/session/follow.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
-import { printable } from '../../client/text/text.ts';
+import { printable, wrap } from '../../client/text/text.ts';
 import type { Invocation } from '../cli/command.ts';
 import { Live } from '../cli/live.ts';
 import type { Page } from './page.ts';
 
 /** How often times are drawn again. */
 const CLOCK_MS = 1000;
+const BELOW_TIME = ' '.repeat('2026-03-01T12:00:00Z '.length);
 
 /** Lines by their subject, such as `wave 1`. */
 export type ProgressLines = ReadonlyMap<string, string>;
@@ -24,15 +25,17 @@ export interface Progress<State> {
   isTimed?: boolean;
   /** Whether a subject that has left the lines is reported as `gone`. The waves of a new render are only missing until they are listed. */
   tellsGone?: boolean;
+  /** If it is given, such a line continues in indented lines of this width. */
+  width?: number | undefined;
 }
 
 /** Shows a state until it is over. @throws the reason of the signal */
 export async function showProgress<State>(
   { io, paint }: Pick<Invocation, 'io' | 'paint'>,
-  { changed, look, frame, lines, isOver, isTimed = false, tellsGone = true }: Progress<State>,
+  { changed, look, frame, lines, isOver, isTimed = false, tellsGone = true, width }: Progress<State>,
 ): Promise<State> {
   const live = new Live(io);
-  const changes = new ChangeLines({ tellsGone });
+  const changes = new ChangeLines({ tellsGone, width });
   try {
     for (;;) {
       const now = io.now();
@@ -50,9 +53,11 @@ export async function showProgress<State>(
 /** Prints a line each time a state changes, for output that is not a terminal. */
 export class ChangeLines {
   readonly #tellsGone: boolean;
+  readonly #width: number | undefined;
   #before: ProgressLines = new Map();
 
-  constructor({ tellsGone = true }: Pick<Progress<unknown>, 'tellsGone'> = {}) {
+  constructor({ tellsGone = true, width }: Pick<Progress<unknown>, 'tellsGone' | 'width'> = {}) {
+    this.#width = width;
     this.#tellsGone = tellsGone;
   }
 
@@ -65,7 +70,17 @@ export class ChangeLines {
       .filter((about) => this.#tellsGone && !now.has(about))
       .map((about) => [about, 'gone'] as const);
     return [...lines, ...gone]
-      .map(([about, text]) => `${timestamp(at)} ${printable(`${about}: ${text}`)}\n`)
+      .map(([about, text]) => `${timestamp(at)} ${this.#folded(`${about}: ${text}`)}\n`)
       .join('');
+  }
+
+  #folded(text: string): string {
+    const width = this.#width;
+    if (width === undefined) return printable(text);
+    return text
+      .split('\n')
+      .flatMap((line) => wrap(printable(line), width, BELOW_TIME))
+      .join('\n')
+      .trimStart();
   }
 }

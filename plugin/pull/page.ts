@@ -61,6 +61,12 @@ export function blocksOf({ releases, others, changes, waves, problems, doubts }:
       lines: failures.flatMap(({ where, error }) => `${where}: ${error}`.split('\n')),
     },
     { heading: HEADINGS.delete, lines: ofEffect('delete').flatMap(({ lines }) => lines) },
+    {
+      heading: 'Encrypted values change, and may change or delete more than is shown',
+      lines: releases.flatMap(({ release, encrypted = [] }) =>
+        encrypted.map((text) => `${release}: ${text}`),
+      ),
+    },
     ...ofEffect('recreate'),
     ...ofEffect('restart'),
     {

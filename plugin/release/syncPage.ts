@@ -22,6 +22,8 @@ export interface SyncView {
   request: Pick<SyncRequest, 'id' | 'force'> | undefined;
   /** When the sync was requested or joined, in milliseconds since the epoch. */
   since: number;
+  /** Why pods fail, as far as the command has shown that. */
+  causes?: readonly string[];
 }
 
 const PHASES: Readonly<Record<SyncState['phase'], string>> = {

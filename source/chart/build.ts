@@ -21,6 +21,8 @@ export interface ChartContext extends Answering {
   load: (digest: string) => Promise<{ output: PackedRender; hidden: readonly string[] }>;
   /** Id of the last request to render again. */
   rerender: string | undefined;
+  /** With `blind`: the output also has the notes of the chart. */
+  isForNotes?: boolean;
   /** Keeps a stored output although an object that it looks up is edited. */
   ignoresEdits?: boolean;
   /** Gets the outputs that helm would give again, and is asked before helm. */
@@ -28,6 +30,7 @@ export interface ChartContext extends Answering {
 }
 
 export interface BuiltChart {
+  about: Identified['about'];
   output: PackedRender;
   /** For the status. If it names the output, that must be stored before it is applied. */
   render: Omit<ChartRender, 'renderRef'>;
@@ -83,6 +86,7 @@ export async function buildChart(
     output,
     render: made.isRepeatable ? render : { ...render, ...ofOutput },
     isStored,
+    about: identified.about,
     missingTypes,
     notes: [...made.notes, ...notes, ...offline],
   };
@@ -109,7 +113,8 @@ async function asStatusSays(chart: Identity, context: ChartContext): Promise<Fir
   const occasion = blind ?? occasionOf(release.status ?? {}, wanted, undefined);
   const step = stepFor(chart, cluster, occasion);
   const isRevert = known?.superseded === true;
-  if (blind !== undefined) return { occasion, made: await answered(release, step, context) };
+  if (blind !== undefined)
+    return { occasion, made: await answered(release, { ...step, isForNotes: context.isForNotes }, context) };
   if (known?.output !== undefined) {
     const made = await laterOutput(release, step, {
       ...context,

@@ -38,6 +38,7 @@ import {
 import { MAX_MISSING_TYPES } from '../../api/limits.ts';
 import { withOwnSchemas } from '../../engine/chart/valuesSchema.ts';
 import { digestOf } from '../../api/digest.ts';
+import { type About, aboutChart, notesTemplate } from '../../engine/chart/notes.ts';
 
 // The steps that read the content of a chart. They take and return plain data, so that the controller can run them in a sandbox.
 
@@ -55,6 +56,7 @@ export interface IdentifyStep extends Step {
 }
 
 export interface Identified {
+  about: About;
   /** See inputDigest. */
   input: string;
   /** The same in earlier formats. */
@@ -140,6 +142,7 @@ async function identify(
   const served = new Set([...chart.input.apiVersions, ...types]);
   const missingTypes = typesAskedFor(chart).filter((name) => !served.has(name));
   return {
+    about: aboutChart(chart.files, chart.folder),
     input: inputDigest(chart, step.rerender),
     formerInputs: formerDigests(chart, step.rerender),
     types,
@@ -163,6 +166,14 @@ async function templated(
   const versioned = withVersionOf(recorded, own);
   const chart = { ...versioned, files: mapTemplates(versioned.files, own.folder, withSortedKeys) };
   const secrets = [...step.secrets, ...decryption.secrets];
+  if (step.isForNotes === true) {
+    const noted = await template(
+      { ...chart, files: [...chart.files, notesTemplate(chart.folder)] },
+      step,
+      signal,
+    );
+    return 'question' in noted ? noted : { output: packed(noted.texts, []), isRepeatable: false, notes: [] };
+  }
   if (step.earlier !== undefined)
     return await templatedAgain(chart, { ...step, secrets }, step.earlier, signal);
   const outcome = await template(chart, step, signal);

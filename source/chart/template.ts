@@ -30,6 +30,8 @@ export interface ChartState {
   answers: Answers | undefined;
   /** The format in which its input was first rendered, whose `.Capabilities` it keeps. Without it, it sees all types that helm knows. */
   format?: number | undefined;
+  /** The output is only for its notes. */
+  isForNotes?: boolean | undefined;
 }
 
 /** Renders a chart, or returns the first `lookup` that has no answer yet. @throws RenderError */
@@ -39,7 +41,7 @@ export async function template(
   signal: AbortSignal,
 ): Promise<{ texts: TextFile[] } | { question: Question }> {
   let outcome = await run(chart, state, signal);
-  if ('failure' in outcome && notesNeedCluster(outcome.failure, chart))
+  if ('failure' in outcome && state.isForNotes !== true && notesNeedCluster(outcome.failure, chart))
     outcome = await run(withoutNotes(chart), state, signal);
   if ('texts' in outcome) return outcome;
   const question = questionIn(outcome.failure);
@@ -200,6 +202,11 @@ function withoutNotes(chart: Chart): Chart {
 
 function rejected({ folder }: Chart, failure: string): Error {
   const where = folder === '.' ? 'the chart' : folder;
+  // Convoy answers `lookup` through this function.
+  if (failure.includes('function "fromToml" not defined'))
+    return new ChartRejected(
+      `${where}: helm is too old: for a chart with lookup, install helm 3.17 or later`,
+    );
   const remedy = failure.includes('invalid release name')
     ? 'set spec.content.helm.releaseName'
     : 'correct the chart or its values';

@@ -75,10 +75,13 @@ async function built(
       // A folder can patch its configurations, so only its output shows what they name.
       for (const [folder, label] of stage.pluginFolders) {
         scratch.add('kustomization.yaml', printing(posix.join(posix.basename(scratch.source), folder)));
-        refuseUrls({ path: label, text: await scratch.run(program, [build, '..'], signal) }, stage.problems);
+        refuseUrls(
+          { path: label, text: await scratch.run(program, [build, scratch.at('..')], signal) },
+          stage.problems,
+        );
         stage.problems.throwIfAny();
       }
-      const text = await scratch.run(program, [build, '--', posix.normalize(path)], signal);
+      const text = await scratch.run(program, [build, '--', scratch.at(posix.normalize(path))], signal);
       return { path: `kustomize build ${path}`, text, madeBy: 'kustomize' };
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;

@@ -46,7 +46,13 @@ export async function helmTemplate(
     const values = paths.flatMap((path) => ['--values', path]);
     const { releaseName, namespace, kubeVersion, apiVersions, includeCRDs, isUpgrade = false } = input;
     const args = [
-      ...['template', releaseName, folder === '.' ? '.' : `./${folder}`, '--namespace', namespace],
+      ...[
+        'template',
+        releaseName,
+        scratch.at(folder === '.' ? '.' : `./${folder}`),
+        '--namespace',
+        namespace,
+      ],
       ...values,
       ...(input.assignments ?? []).map((flag, index) => inFile(flag, index, scratch)),
       ...(includeCRDs ? ['--include-crds'] : []),

@@ -9,6 +9,8 @@ import {
   runProgram,
 } from '../../runtime/sandbox/program.ts';
 import { limitsFor } from './budget.ts';
+import { defined } from '../../engine/objects/value.ts';
+import { OWN_MACHINE } from '../../runtime/program/ownMachine.ts';
 
 /** Nothing listens there, so that the program cannot reach any server. */
 const CLOSED = 'http://127.0.0.1:9';
@@ -24,7 +26,7 @@ const SMALL = 64 * 1024;
 const FEW_TRANSLATIONS = 'fr_FR.none';
 
 /**
- * A temporary folder with files for a program, which sees nothing else of this machine's configuration. The files are written
+ * A temporary folder with files for a program, which in the controller sees nothing else of the machine. The files are written
  * synchronously, which is several times cheaper: this process waits for nothing else.
  */
 export class Scratch {
@@ -72,12 +74,17 @@ export class Scratch {
     return file;
   }
 
-  /** Runs a program in the root of the files. @throws ProgramFailed */
+  /** How an argument of `run` names a path that is relative to the root of the files. */
+  at(path: string): string {
+    return OWN_MACHINE.shell?.cwd === undefined ? path : join(this.source, path);
+  }
+
+  /** @throws ProgramFailed */
   async run(file: string, args: readonly string[], signal: AbortSignal): Promise<string> {
     const program = {
       file,
       args,
-      cwd: this.source,
+      cwd: OWN_MACHINE.shell?.cwd ?? this.source,
       env: this.#environment(this.#home),
       limits: this.#limits,
     };
@@ -94,6 +101,12 @@ export class Scratch {
     return {
       PATH: '',
       HOME: home,
+      ...defined({
+        ...OWN_MACHINE.shell?.env,
+        HELM_DEBUG: undefined,
+        NO_PROXY: undefined,
+        no_proxy: undefined,
+      }),
       TMPDIR: home,
       LANG: FEW_TRANSLATIONS,
       http_proxy: CLOSED,

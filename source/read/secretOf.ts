@@ -6,6 +6,7 @@ import { SECRETS } from '../../kube/resource.ts';
 import type { SourceSecret } from '../remote/credentials.ts';
 import { unreadable } from './unreadable.ts';
 import { hasCredentials, parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { OWN_MACHINE } from '../../runtime/program/ownMachine.ts';
 
 /** The credentials of a source outside of the cluster. @throws SourceError if its Secret does not exist, or its URL has any */
 export async function secretOf(
@@ -13,7 +14,9 @@ export async function secretOf(
   place: Place,
 ): Promise<SourceSecret | undefined> {
   refuseCredentials(url);
-  return secretRef && (await readSecret(place, secretRef.name));
+  if (secretRef !== undefined) return await readSecret(place, secretRef.name);
+  const login = await OWN_MACHINE.loginFor?.(url);
+  return login && { name: '(your own login)', values: new Map(Object.entries(login)) };
 }
 
 /** Everyone who can read the Release, its events or the log would see them. */

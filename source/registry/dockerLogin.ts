@@ -24,8 +24,8 @@ const TIMEOUT_MS = 120_000;
 export async function dockerLogin(
   repository: Pick<Repository, 'host' | 'name'>,
   env: NodeJS.ProcessEnv,
+  file = defaultCredentialsFile(env),
 ): Promise<RegistryCredentials | undefined> {
-  const file = defaultCredentialsFile(env);
   const text = await readConfigText(file, { isGiven: false });
   if (text === undefined) return undefined;
   const { credHelpers = {}, credsStore = '' } = configIn(text, file);
@@ -34,6 +34,22 @@ export async function dockerLogin(
   if (helper === '') return credentialsIn(text, file, repository);
   const stored = await ask(`docker-credential-${helper}`, host === 'docker.io' ? DOCKER_HUB : host, env);
   return stored ?? credentialsIn(text, file, repository, { isEmptyAnonymous: true });
+}
+
+/** The logins for a host in the file, of which there may be one for each repository, or else that of its credential helper. */
+export async function dockerConfigFor(
+  host: string,
+  env: NodeJS.ProcessEnv,
+  file = defaultCredentialsFile(env),
+): Promise<Record<string, string> | undefined> {
+  const { auths } = configIn((await readConfigText(file, { isGiven: false })) ?? '{}', file);
+  const written = Object.entries(auths ?? {}).filter(
+    ([key, entry]) => `${hostOf(key)}/`.startsWith(`${hostOf(host)}/`) && Object.keys(entry ?? {}).length > 0,
+  );
+  if (written.length > 0)
+    return { '.dockerconfigjson': JSON.stringify({ auths: Object.fromEntries(written) }) };
+  const login = await dockerLogin({ host, name: '' }, env, file);
+  return login && { '.dockerconfigjson': JSON.stringify({ auths: { [host]: login } }) };
 }
 
 async function ask(

@@ -14,6 +14,7 @@ import { SEED, sized, someOf } from '../support/size.ts';
 import { Marker } from './planted/marker.ts';
 import { type Version, WAYS_IN, withTokenInUrl } from './planted/waysIn.ts';
 import { ofCommands, ofController, ofDashboard, ofPullRequest, type Outputs } from './planted/waysOut.ts';
+import { chartWith, ends } from '../integration/apply/fixture.ts';
 
 const receiver = await Receiver.start();
 vi.stubEnv('SSL_CERT_DIR', receiver.folder);
@@ -181,4 +182,27 @@ test(`No part of a token in a URL is shown (CONVOY_TEST_SEED=${SEED})`, async ()
   await releases.until(hasFailed);
   const all = await commands(folder, sized({ short: /^release (?:status|why)$/, long: /./ }));
   await expectHidden('in spec.source', all, await dashboardIfLong());
+});
+
+test('No part of a value of --set is shown: not in the Release, the notes or the printed values', async () => {
+  const secret =
+    'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata: {a: {{ .Values.db.password | b64enc }}, b: {{ .Values.license | b64enc }} }';
+  const notes =
+    'Tag {{ .Values.tag }}: {{ .Values.db.password }} {{ .Values.license | b64enc | b64enc }} {{ .Values.license | upper }}';
+  const chart = await chartWith(secret, { 'templates/NOTES.txt': notes });
+  const value = marker.text.replaceAll(/[,{\\]/g, '\\$&');
+  const run = (...words: string[]) => ends(0, convoy([...words, '-n', releases.namespace]));
+  const applied = await run(
+    'apply',
+    NAME,
+    '-f',
+    chart,
+    '--set',
+    `tag=1.4.2,db.password=${value},license=L${value}`,
+  );
+  const values = await run('release', 'history', NAME, 'show', '1', '--show-values');
+  expect(applied).toContain('Tag 1.4.2:');
+  expect(values).toContain('tag: 1.4.2');
+  expect(marker.foundIn(JSON.stringify(await releases.find('secrets/db')))).toBeDefined();
+  await expectHidden('after apply', { applied, values, release: JSON.stringify(await releases.get()) });
 });

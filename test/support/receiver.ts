@@ -17,10 +17,12 @@ export class Receiver {
   private constructor(folder: string, certificate: object) {
     this.folder = folder;
     this.#server = createServer(certificate, (request, response) => {
-      void json(request).then((body) => {
-        this.messages.push({ path: request.url ?? '', body: body as Record<string, string> });
-        if (request.url !== '/hang') response.end('ok');
-      });
+      if (request.method === 'GET') response.end('[]');
+      else
+        void json(request).then((body) => {
+          this.messages.push({ path: request.url ?? '', body: body as Record<string, string> });
+          if (request.url !== '/hang') response.end('ok');
+        });
     });
   }
 

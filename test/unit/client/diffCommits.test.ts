@@ -570,3 +570,60 @@ test('The value of a Secret is hidden in its annotations, in other objects, in i
   expect(releases.find((one) => one.release === 'apps/k')?.error).toContain('KEY=VALUE');
   expect(text + json).not.toContain('hunter2');
 });
+
+const cipher = (data: string, type: string) => `ENC[AES256_GCM,data:${data},iv:a,tag:b,type:${type}]`;
+const sealedWith = (fields: string) => `${fields}\nsops:\n  version: 3.9.0\n`;
+const SOPS = { decryption: { sops: { secretRef: { name: 'age' } } } };
+
+test.each([
+  ['bool', '{"type": "boolean"}', undefined],
+  ['int', '{"type": "integer"}', undefined],
+  ['str', '{"enum": ["small"]}', true],
+])(
+  'An encrypted %s that changes is a change, and its stand-in fails nothing',
+  async (type, schema, isUnknown) => {
+    const { releases } = await pull(
+      {
+        'a.yaml': release('a', {
+          type: 'helm',
+          helm: { valuesFiles: [{ path: 'a/secrets.yaml' }] },
+          ...SOPS,
+        }),
+        'a/Chart.yaml': 'apiVersion: v2\nname: a\nversion: 1.0.0\n',
+        'a/values.schema.json': `{"properties": {"db": ${schema}}}`,
+        'a/templates/a.yaml': configMapYaml('a'),
+        'a/secrets.yaml': sealedWith(`db: ${cipher('one', type)}`),
+      },
+      { 'a/secrets.yaml': sealedWith(`db: ${cipher('two', type)}`) },
+    );
+    expect(releases.map((one) => [one.encrypted, one.isUnknown, one.error])).toEqual([
+      [['a/secrets.yaml: db'], isUnknown, undefined],
+    ]);
+  },
+);
+
+test.each([
+  [SOPS, undefined],
+  [{}, expect.stringContaining('encrypted with SOPS')],
+])('With %j, an object that is encrypted whole has the error of a sync', async (content, error) => {
+  const whole = sealedWith(
+    ['apiVersion', 'kind', 'metadata:\n  name'].map((key) => `${key}: ${cipher('a', 'str')}`).join('\n'),
+  );
+  const { releases } = await pull(
+    { 'a.yaml': release('a', content), 'a/a.yaml': configMapYaml('a') },
+    { 'a/secret.yaml': whole },
+  );
+  expect(releases.map((one) => [one.encrypted, one.error])).toEqual([[['a/secret.yaml: added'], error]]);
+});
+
+test('A short password of a new Release is hidden in a URL too', async () => {
+  const secret = '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {a: hunter}}';
+  const files = {
+    'a.yaml': release('a'),
+    'a/db.yaml': secret,
+    'a/a.yaml': configMapYaml('a', { url: 'db://me:hunter@db' }),
+  };
+  const { changes, json } = await pull({ 'README.md': '' }, files);
+  expect(changes).toHaveLength(2);
+  expect(json).not.toContain('hunter');
+});

@@ -22,8 +22,8 @@ function problem(line: string): CliProblem {
 
 describe('a command line', () => {
   it.each([
-    ['apply a -f b --install --wait --atomic --kube-context c', 'apply a -f b --rollback --context c'],
-    ['apply --rollback-on-failure a -i --wait=watcher --wait-for-jobs', 'apply a --rollback'],
+    ['apply a -f b --install --wait --atomic --kube-context c', 'apply a -f b --wait --atomic --context c'],
+    ['apply --rollback-on-failure a -i --wait=watcher --wait-for-jobs', 'apply a --wait --atomic'],
     ['apply --server-side --force-conflicts -R a -f b -k c', 'apply a -f b -f c'],
     ['rollback --wait a', 'rollback a'],
     ['delete a --wait', 'delete a'],
@@ -32,7 +32,7 @@ describe('a command line', () => {
   });
 
   it('does not wait if it is asked not to', () => {
-    expect(problem('apply a --wait=false').message).toBe('apply does not support --wait');
+    expect(problem('delete a --wait=false').message).toBe('delete does not support --wait');
   });
 
   it.each([

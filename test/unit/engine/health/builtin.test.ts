@@ -154,8 +154,8 @@ describe('HorizontalPodAutoscaler', () => {
     ['able to scale', conditions(able, condition('ScalingActive', 'True')), 'Healthy', 'scales its target'],
     ['no status yet', {}, 'Progressing', 'not processed it yet'],
     ['no metrics yet', conditions(able), 'Progressing', 'no metrics are available yet'],
-    ['no metrics for 4 minutes', conditions(able, blind(240)), 'Progressing', 'FailedGetResourceMetric'],
-    ['no metrics for 5 minutes', conditions(able, blind(300)), 'Degraded', 'FailedGetResourceMetric'],
+    ['no metrics for 4 minutes', conditions(able, blind(240)), 'Healthy', 'FailedGetResourceMetric'],
+    ['no metrics for 5 minutes', conditions(able, blind(300)), 'Healthy', 'does not scale'],
     ['its target was not found recently', conditions(lost(10)), 'Progressing', 'FailedGetScale'],
     ['its target has not been found for a long time', conditions(lost(300)), 'Degraded', 'FailedGetScale'],
     [

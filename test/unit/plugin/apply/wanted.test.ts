@@ -103,9 +103,9 @@ test('A values file in another encoding is refused, as by helm', async () => {
 });
 
 test('The same files in another folder give the same Secret', async () => {
-  const namesIn = async () =>
-    (await wanted(['-f', await folderWith({ 'a.yaml': OBJECT })])).release.spec.source;
-  expect(await namesIn()).toEqual(await namesIn());
+  const dataIn = async () =>
+    (await wanted(['-f', await folderWith({ 'a.yaml': OBJECT })])).uploads.map(({ data }) => data);
+  expect(await dataIn()).toEqual(await dataIn());
 });
 
 const CAREFUL = {

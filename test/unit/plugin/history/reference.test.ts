@@ -48,7 +48,7 @@ describe('resolveReference', () => {
       { number: 1 },
       { renderRef: digest('c'), number: 1 },
     ],
-    ['an unknown full digest', { digest: digest('01') }, { renderRef: digest('0'), number: undefined }],
+    ['an unknown full digest', { digest: digest('0') }, { renderRef: digest('0'), number: undefined }],
     [
       'the beginning of a digest in the status',
       { digest: 'sha256:dddddd' },

@@ -1,0 +1,26 @@
+import type { KubeObject } from '../../api/object.ts';
+import { valuesIn } from '../source/redaction.ts';
+import { isSecretObject } from '../source/secretObject.ts';
+import { plainValues } from '../source/secretValues.ts';
+
+/** Returns whether a value of a chart reaches the data of a Secret. One that other objects show too, such as a host, is no secret. */
+export function reachesSecretIn(objects: readonly KubeObject[]): (value: string) => boolean {
+  const data = objects.filter(isSecretObject).flatMap(plainValues);
+  if (data.length === 0) return () => false;
+  const secrets = JSON.stringify(data);
+  let others: string | undefined;
+  return (value) => {
+    if (valuesIn(secrets, [value]).length === 0) return false;
+    others ??= JSON.stringify(objects.filter((object) => !isSecretObject(object)));
+    return !others.includes(JSON.stringify(value));
+  };
+}
+
+export type Leaf = [path: (string | number)[], value: string | number];
+
+/** The texts and numbers below a value. */
+export function leavesBelow(value: unknown, above: Leaf[0] = []): Leaf[] {
+  if (typeof value === 'string' || typeof value === 'number') return [[above, value]];
+  const fields = Array.isArray(value) ? [...value.entries()] : Object.entries(value ?? {});
+  return fields.flatMap(([step, below]) => leavesBelow(below, [...above, step]));
+}

@@ -1,0 +1,156 @@
+// Everything that `apply` does before it writes: it makes the Releases, renders them, and refuses what would do harm.
+import type { Release } from '../../api/release.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { findLive } from '../../kube/find.ts';
+import { NAMESPACES } from '../../kube/resource.ts';
+import { isForbidden } from '../../kube/transport/errors.ts';
+import type { Invocation } from '../cli/command.ts';
+import { earlyTimeout, refuseUnwellDependency } from '../local/limits.ts';
+import { confirmPrunes } from './changes.ts';
+import { check, type Checked } from './check.ts';
+import { type Driver, inOrder } from './drive.ts';
+import type { Named } from './files.ts';
+import { refuseEnding, refuseManaged, refuseNesting, refuseOfHelm } from './manager.ts';
+import { typeInGit } from './remote.ts';
+import { type Wanted, wantedOf } from './wanted.ts';
+
+export interface Prepared {
+  wanted: Wanted;
+  checked: Checked;
+}
+
+/** @returns also the namespaces that the command has to create. @throws CliProblem */
+export async function prepare(
+  call: Invocation,
+  driver: Driver,
+  all: readonly Wanted[],
+): Promise<{ prepared: Prepared[]; missing: string[] }> {
+  const { flags, io } = call;
+  const releases = all.map(({ release }) => release);
+  const [, prepared, missing] = await inOrder([
+    driver.requireController(
+      all.map(namespaceOf),
+      all.flatMap(({ live }) => live ?? []),
+    ),
+    Promise.all(all.map((one) => render(call, driver, one, all.length > 1))),
+    missingNamespaces(call, driver, all),
+    driver.readAheadFor(releases),
+  ]);
+  for (const { wanted, checked } of flags.force ? [] : prepared) {
+    if (wanted.live !== undefined) await refuseNesting(driver.session, wanted.live, checked.written);
+    await refuseOfHelm(driver, wanted.release, checked.written);
+  }
+  for (const { wanted, checked } of flags.local ? prepared : []) {
+    await refuseUnwellDependency(driver, wanted.release, { company: releases, ...checked });
+    for (const warning of earlyTimeout(wanted.release, flags.timeoutMs))
+      io.stderr.write(`Warning: ${warning}\n`);
+  }
+  await confirmPrunes(
+    call,
+    prepared.flatMap(({ checked }) => checked.changes?.pruned ?? []),
+  );
+  return { prepared, missing };
+}
+
+/** Only a render shows which values reach a Secret. If any do, they leave the Release, which is rendered again. */
+async function render(
+  { flags }: Invocation,
+  driver: Driver,
+  first: Wanted,
+  hasCompany: boolean,
+): Promise<Prepared> {
+  const circumstances = { isLocal: flags.local, rerenders: flags.rerender, hasCompany };
+  const checked = await check(driver, first, circumstances);
+  if (checked.reachesSecret === undefined) return { wanted: first, checked };
+  const wanted = await first.again(first.live, { reachesSecret: checked.reachesSecret });
+  return { wanted, checked: await check(driver, wanted, circumstances) };
+}
+
+function namespaceOf({ release }: Wanted): string {
+  return release.metadata.namespace ?? '';
+}
+
+/** The Releases as the command line wants them. */
+export async function wantedAll(call: Invocation, driver: Driver, named: Named): Promise<Wanted[]> {
+  const { flags, name = '' } = call;
+  const hasFiles = named.texts.length + named.folders.length > 0;
+  if (
+    hasFiles &&
+    (flags.chart ??
+      flags.git ??
+      flags.version ??
+      flags.branch ??
+      flags.path ??
+      flags.type ??
+      (flags.remotes.length > 0 ? undefined : flags.secretRef)) !== undefined
+  )
+    throw usageProblem(
+      '-f cannot be used with the flags for --chart and --git',
+      flags.secretRef === undefined
+        ? 'for a file with values, use --values'
+        : 'for the login of a dependency or a base, name its server with --remote',
+    );
+  if (hasFiles && named.releases.length > 1)
+    throw usageProblem('the files have several Releases, and other objects', 'add the NAME of one Release');
+  const all = named.releases.length === 0 ? [undefined] : named.releases;
+  return await Promise.all(
+    all.map(async (written) => {
+      const { namespace = driver.session.namespace } = written?.metadata ?? {};
+      if (namespace !== (flags.namespace ?? namespace))
+        throw usageProblem(
+          `Release ${written?.metadata.name ?? ''} is in the namespace ${namespace}, not in ${flags.namespace ?? ''}`,
+          'remove -n',
+        );
+      const metadata = { name: written?.metadata.name ?? name, namespace };
+      const live = await driver.find(metadata);
+      refuseEnding(live);
+      const wanted = await wantedOf({
+        metadata,
+        written,
+        live,
+        named,
+        flags,
+        client: driver.session.client,
+        typeOf: (release) => typeOf(driver, release),
+      });
+      if (live !== undefined && !flags.force && !flags.dryRun)
+        refuseManaged(live, wanted.release.spec.source);
+      return wanted;
+    }),
+  );
+}
+
+async function typeOf({ session }: Driver, release: Release): ReturnType<typeof typeInGit> {
+  return await typeInGit(session, release).catch((error: unknown) => {
+    if (!(error instanceof SourceError)) throw error;
+    throw new CliProblem('the repository cannot be read, so nothing was changed', {
+      why: [error.message],
+      hints: [
+        'for credentials: --secret-ref SECRET',
+        'if only the controller can reach it, say what the folder is: --type yaml, kustomize or helm',
+      ],
+    });
+  });
+}
+
+async function missingNamespaces(
+  { flags }: Invocation,
+  { session }: Driver,
+  wanted: readonly Wanted[],
+): Promise<string[]> {
+  const missing: string[] = [];
+  for (const name of new Set(wanted.filter(({ live }) => live === undefined).map(namespaceOf))) {
+    const found = await findLive(session.client, NAMESPACES, { name }).catch((error: unknown) => {
+      if (isForbidden(error)) return 'unknown';
+      throw error;
+    });
+    if (found !== undefined) continue;
+    if (!flags.createNamespace)
+      throw new CliProblem(`the namespace ${name} does not exist`, {
+        hints: ['correct -n, or add --create-namespace'],
+      });
+    missing.push(name);
+  }
+  return missing;
+}

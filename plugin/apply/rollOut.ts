@@ -1,0 +1,163 @@
+// The part of `apply` that changes the cluster: it writes the Releases, says what they will do, and follows them.
+import { RESOURCES } from '../../api/group.ts';
+import type { ObjectKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { printable, wrap } from '../../client/text/text.ts';
+import type { Invocation } from '../cli/command.ts';
+import { textOf } from '../cli/io.ts';
+import type { SyncView } from '../release/syncPage.ts';
+import { changeLines } from './changes.ts';
+import type { Driver, Run } from './drive.ts';
+import { followRollouts, LOG_WIDTH, Unanswered } from './follow.ts';
+import { refuseEnding, refuseManaged } from './manager.ts';
+import { refuseOvertaken, withMark } from './mark.ts';
+import type { Prepared } from './prepare.ts';
+import { storeAndRequest, triesAgain } from './request.ts';
+import { lastingDeadline, protectionsOff, withAllowEmpty, withStability } from './settings.ts';
+import type { Written } from './verdict.ts';
+import type { Wanted } from './wanted.ts';
+import { isSameSpec } from './write.ts';
+
+/** The command, with what its mark says. */
+export interface Applying extends Invocation {
+  /** That of its local files. */
+  commit: Promise<string | undefined> | undefined;
+  isDeadlineOfTimeout: boolean;
+}
+
+/** @returns how the rollouts have ended */
+export async function rollOut(
+  call: Applying,
+  driver: Driver,
+  run: Run,
+  prepared: readonly Prepared[],
+): Promise<SyncView[]> {
+  const written: Written[] = [];
+  for (const one of prepared) written.push(await write(call, driver, one));
+  const held = written.flatMap(({ release }) => heldView(release, call));
+  const others = written.filter(({ release }) => !held.some((view) => view.release === release));
+  if (others.length === 0) return held;
+  run.start(others.map(({ release }) => release));
+  try {
+    return [...held, ...(await followRollouts(call, driver.session, run, others))];
+  } catch (error) {
+    const created = written.filter((_, index) => prepared[index]?.wanted.live === undefined);
+    if (error instanceof Unanswered)
+      for (const { release } of created) await removeUntouched(driver, release);
+    throw error;
+  }
+}
+
+async function write(
+  call: Applying,
+  driver: Driver,
+  { wanted: planned, checked }: Prepared,
+): Promise<Written> {
+  const { flags } = call;
+  const { renderRef, inputs } = checked;
+  const wanted = stabilized(
+    flags.local ? await afterOthers(call, driver, planned) : planned,
+    checked.untested,
+  );
+  refuseOvertaken(wanted.live, planned.live);
+  const release = await marked(call, driver, { wanted, checked });
+  const retries = flags.retry || triesAgain(wanted, renderRef, flags);
+  const known = {
+    renderRef,
+    inputs,
+    isFresh: flags.local,
+    retries,
+    rerenders: flags.rerender && wanted.live !== undefined,
+  };
+  const written = await storeAndRequest(driver.session, { ...wanted, release }, known);
+  announce(call, written.release, { wanted, checked });
+  return written;
+}
+
+async function marked(
+  { flags, commit, isDeadlineOfTimeout }: Applying,
+  driver: Driver,
+  { wanted: { release, live }, checked }: Prepared,
+): Promise<Release> {
+  // An installed controller would also use the annotation for later commits.
+  const isNeedless =
+    flags.allowEmpty === true && checked.renderRef !== undefined && checked.written.length > 0;
+  const metadata = withAllowEmpty(release.metadata, { allowEmpty: undefined }, isNeedless);
+  // The revision of a remote source says this already.
+  const parts = release.spec.source.secret === undefined ? [] : [checked.chart, await commit];
+  return withMark({ ...release, metadata }, live, {
+    by: await driver.user(),
+    input: parts.filter(Boolean).join(', ') || undefined,
+    deadline: isDeadlineOfTimeout ? lastingDeadline(live) : undefined,
+  });
+}
+
+function announce(
+  { io, flags }: Invocation,
+  stored: Release,
+  { wanted: { live, notes }, checked }: Prepared,
+): void {
+  const { metadata, spec, status } = stored;
+  const what = live === undefined ? 'created' : isSameSpec(stored, live) ? 'unchanged' : 'updated';
+  const isReused =
+    status?.chart?.renders.some(
+      ({ renderRef, output }) => renderRef === checked.renderRef && output !== undefined,
+    ) === true;
+  const off = protectionsOff(stored);
+  const sentences = [
+    `Release ${metadata.name} in ${metadata.namespace ?? ''} is ${what}.`,
+    ...notes.map((note) => `Note: ${note}.`),
+    ...(isReused && !flags.rerender
+      ? ['Note: the chart keeps its random values and its lookups; --rerender makes new ones.']
+      : []),
+    ...(off.length > 0 ? [`Note: ${off.join(', and ')}.`] : []),
+  ];
+  const changes =
+    spec.suspend === true || spec.pin !== undefined || checked.changes === undefined
+      ? []
+      : changeLines(checked.changes);
+  io.stdout.write(textOf([...sentences.flatMap((text) => wrap(text, LOG_WIDTH)), ...changes]));
+  for (const warning of checked.warnings) io.stderr.write(`Warning: ${printable(warning)}\n`);
+}
+
+function stabilized(wanted: Wanted, untested: ObjectKey | undefined): Wanted {
+  const { release, isNew, notes } = wanted;
+  const spec = isNew && untested !== undefined ? withStability(release.spec) : release.spec;
+  if (untested === undefined || spec === release.spec) return wanted;
+  const time = spec.healthAssessment?.stableFor ?? '';
+  const note = `objects must stay healthy for ${time} (--stable-for), since ${untested.kind} ${printable(untested.name)} has no readiness probe`;
+  return { ...wanted, release: { ...release, spec }, notes: [...notes, note] };
+}
+
+/** The command may have waited for another one, whose changes it must not overwrite. */
+async function afterOthers(call: Invocation, driver: Driver, planned: Wanted): Promise<Wanted> {
+  const live = await driver.find(planned.release.metadata);
+  refuseEnding(live);
+  if (live?.metadata.resourceVersion === planned.live?.metadata.resourceVersion) return planned;
+  const wanted = await planned.again(live);
+  if (live !== undefined && !call.flags.force) refuseManaged(live, wanted.release.spec.source);
+  return wanted;
+}
+
+/** Only if no controller has written it since. Kubernetes deletes its uploads. */
+async function removeUntouched({ session }: Driver, { metadata }: Release): Promise<void> {
+  const { uid = '', resourceVersion = '' } = metadata;
+  await session.client.delete(RESOURCES.Release, metadata, { uid, resourceVersion });
+}
+
+/** A Release that does not follow its source, so that waiting would be in vain. */
+function heldView(release: Release, { io }: Invocation): SyncView[] {
+  const { suspend, suspendReason, pin } = release.spec;
+  if (suspend !== true && pin === undefined) return [];
+  const [what, reason] = suspend === true ? ['Suspended', suspendReason] : ['Pinned', pin?.reason];
+  const why = `${what}${reason === undefined ? '' : ` (${reason})`}: the Release has the new input, but does not apply it`;
+  return [
+    {
+      release,
+      inventory: [],
+      state: { phase: 'failed', why },
+      request: undefined,
+      since: io.now().getTime(),
+    },
+  ];
+}

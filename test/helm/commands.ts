@@ -1,0 +1,157 @@
+// Gives helm and `apply --local` the same drawn command lines, as a pipeline would.
+import { execFile } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Release } from '../../api/release.ts';
+import type { Cluster } from '../controlplane/cluster.ts';
+import { createNamespace } from '../controlplane/fixture.ts';
+import { chartWith, folderWith } from '../integration/apply/fixture.ts';
+import { type Answer, useConvoy } from '../integration/plugin/plugin.ts';
+import { releasesPath } from '../support/releases.ts';
+import { type Chance, chanceOf } from './chance.ts';
+
+/** The Secret has the type of each secret value too. */
+const TEMPLATE = `apiVersion: v1
+kind: ConfigMap
+metadata: {name: settings}
+data: {values: {{ omit .Values "db" "license" | toJson | quote }} }
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: db}
+stringData: {values: {{ pick .Values "db" "license" | toJson | quote }} }
+{{ if hasPrefix "bad" (toString .Values.tag) }}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: {{ .Values.tag }}, annotations: {convoy.kumodo.io/test-fail: crash}}
+spec: {containers: [{name: a, image: a}]}
+{{ end }}
+`;
+/** Each drawn password has these digits. */
+const SECRET = '90817263';
+
+interface Upgrade {
+  flags: string[];
+  file?: object | undefined;
+  isBad: boolean;
+  /** A flag that only Convoy has, and that the Release remembers. */
+  setting?: string | undefined;
+}
+
+type Command = Upgrade | { backTo: number };
+
+function drawUpgrade({ is, one }: Chance, step: number): Upgrade {
+  const isBad = step > 0 && is(0.35);
+  const tag = `${isBad ? 'bad' : 'v'}${step}`;
+  const [namesTag, hasFile] = [isBad || is(0.5), is(0.4)];
+  const more = [
+    `--set=db.password=pw${SECRET}-${step}`,
+    `--set=db.password=${SECRET}${step},db.pool=${step}`,
+    `--set-string=license=${SECRET}${step}`,
+    `--set-json=db={"users":[{"name":"a","password":"j${SECRET}${step}"}]}`,
+    `--set=hosts={a,b${step}}`,
+  ].filter(() => is(0.25));
+  const waits = one(isBad ? ['--wait', '--atomic'] : ['', '--wait', '--atomic']);
+  const flags = [
+    `--set=replicas=${step}`,
+    ...(namesTag && !hasFile ? [`--set=tag=${tag}`] : []),
+    ...more,
+    ...(step > 0 && is(0.55) ? ['--reuse-values'] : []),
+    ...(waits === '' ? [] : [waits]),
+    ...(isBad ? ['--timeout=3s'] : is(0.3) ? ['--timeout=2m'] : []),
+  ];
+  const file = hasFile ? { ...(namesTag && { tag }), sizes: { [`s${step % 2}`]: step } } : undefined;
+  return {
+    flags,
+    file,
+    isBad,
+    setting: waits === '' && is(0.5) ? one(['--health=false', '--rollback=false']) : undefined,
+  };
+}
+
+function drawCommands(seed: number): Command[] {
+  const chance = chanceOf(seed);
+  const commands: Command[] = [];
+  for (let step = 0; step < 6; step++) {
+    const last = commands.at(-1);
+    const good = commands.flatMap((one, at) => ('flags' in one && !one.isBad ? at : []));
+    // After `rollback`, the same input leaves the pin, which is an intended difference.
+    if (last !== undefined && 'flags' in last && chance.is(0.2)) commands.push(last);
+    else
+      commands.push(step > 1 && chance.is(0.25) ? { backTo: chance.one(good) } : drawUpgrade(chance, step));
+  }
+  return commands;
+}
+
+/** @returns what differs after the first command with a difference */
+export async function differencesOfCommands(cluster: Cluster, seed: number): Promise<string[]> {
+  const [chart, home] = [await chartWith(TEMPLATE), await folderWith({})];
+  const [ofHelm, own] = [
+    await createNamespace(cluster.api, 'helm'),
+    await createNamespace(cluster.api, 'convoy'),
+  ];
+  const helm = (words: string[]): Promise<Answer> =>
+    new Promise((resolve) => {
+      const env = { ...process.env, HOME: home, KUBECONFIG: cluster.kubeconfigPath };
+      execFile('helm', [...words, '-n', ofHelm], { env }, (error, stdout, stderr) =>
+        resolve({ code: Number(error?.code ?? 0), stdout, stderr }),
+      );
+    });
+  const story: string[] = [];
+  const versions: { helm: string; convoy: string }[] = [];
+  // An intended difference: a Release rolls back by default, and remembers whether it does.
+  let rollsBack = true;
+  const linesOf = async (command: Command): Promise<[helm: string[], convoy: string[]]> => {
+    if ('backTo' in command) {
+      const { helm: revision = '', convoy: number = '' } = versions[command.backTo] ?? {};
+      return [
+        ['rollback', 'app', revision],
+        ['rollback', 'app', '--to', number],
+      ];
+    }
+    const { file, setting, isBad } = command;
+    await writeFile(join(home, 'values.json'), JSON.stringify(file ?? {}));
+    const flags = [...command.flags, ...(file ? ['--values', join(home, 'values.json')] : [])];
+    rollsBack = setting === undefined && (rollsBack || flags.includes('--atomic'));
+    return [
+      [
+        'upgrade',
+        '--install',
+        'app',
+        chart,
+        '--disable-openapi-validation',
+        ...flags,
+        ...(isBad && rollsBack ? ['--atomic'] : []),
+      ],
+      ['apply', 'app', '-f', chart, ...flags, ...(setting ? [setting] : [])],
+    ];
+  };
+  for (const command of drawCommands(seed)) {
+    const lines = await linesOf(command);
+    story.push(JSON.stringify(command));
+    const [judge, judged] = await Promise.all([
+      helm(lines[0]),
+      useConvoy(cluster)([...lines[1], '--local', '-n', own]),
+    ]);
+    const release = (await cluster.api.must('GET', `${releasesPath(own)}/app`)) as unknown as Release;
+    versions.push({
+      helm: /REVISION: (\d+)/.exec(judge.stdout)?.[1] ?? '',
+      convoy: String(release.status?.history?.[0]?.number),
+    });
+    const [expected, found] = [await valuesIn(cluster, ofHelm), await valuesIn(cluster, own)];
+    const differences = [
+      judge.code !== judged.code && `exit codes: helm ${judge.code}, Convoy ${judged.code}`,
+      expected !== found && `values: helm ${expected}, Convoy ${found}`,
+      JSON.stringify([release, judged]).includes(SECRET) && 'a password is readable',
+    ].filter((one) => one !== false);
+    if (differences.length > 0) return [...differences, ...story, judge.stderr, judged.stderr];
+  }
+  return [];
+}
+
+async function valuesIn({ api }: Cluster, namespace: string): Promise<string> {
+  const read = async (path: string) =>
+    ((await api.must('GET', `/api/v1/namespaces/${namespace}/${path}`))['data'] as { values: string }).values;
+  return `${await read('configmaps/settings')} ${atob(await read('secrets/db'))}`;
+}
