@@ -7,6 +7,7 @@ import { isProtected, type Pruning } from './prune.ts';
 import { type Change, isHeld, isSameContent, type Ledger } from './record.ts';
 import { siteOf } from './siblings.ts';
 import { isLeftOut, nameOf, type Scene } from './situation.ts';
+import { API_VERSION } from '../../api/group.ts';
 
 // Chooses the open changes that the next rollout can have (docs/reference/sets.md, "Which changes share a rollout").
 
@@ -27,16 +28,32 @@ export interface Turns {
 export function chooseTurns(scene: Scene, ledger: Ledger, pruning: Pruning): Turns {
   const waiting = behindHeld(scene, ledger);
   const isAffected = affectedIn(scene, ledger);
+  // A deleted Release that was never good is only known by its labels.
+  const gone = new Map(
+    ledger.plans
+      .flatMap(({ deleted }) => deleted)
+      .map(({ name, labels }) => [
+        name,
+        {
+          apiVersion: API_VERSION,
+          kind: 'Release',
+          metadata: { name, labels },
+          spec: { source: {} },
+        } satisfies Release,
+      ]),
+  );
   const unapproved = new Set(
     scene.orphans.filter((one) => pruning.unapproved.has(nameOf(one))).map((one) => siteOf(one, scene.spec)),
   );
-  let due = ledger.changes.flatMap((change): Turn[] => {
+  let candidates = ledger.changes.flatMap((change): Turn[] => {
     if (isHeld(change) || change.kind === 'Install' || waiting.has(change.name)) return [];
     if (change.kind === 'Deletion')
       return [
         {
           change,
-          releases: change.wanted.flatMap(([name]) => scene.live.get(name) ?? ledger.good.get(name) ?? []),
+          releases: change.wanted.flatMap(
+            ([name]) => scene.live.get(name) ?? ledger.good.get(name) ?? gone.get(name) ?? [],
+          ),
         },
       ];
     const releases = (scene.applications.get(change.name) ?? []).filter(isAffected);
@@ -46,20 +63,26 @@ export function chooseTurns(scene: Scene, ledger: Ledger, pruning: Pruning): Tur
     return releases.length === 0 || waiting.has(change.name) ? [] : [{ change, releases }];
   });
   // With fewer accounts, a percentage takes fewer of them.
-  for (;;) {
+  for (let due = candidates; ;) {
     const updated = new Set(due.flatMap(({ releases }) => releases.map(nameOf)));
-    due = due.flatMap((turn) => {
-      const free = turn.change.kind === 'Deletion' ? deletable(scene, turn, { pruning, updated }) : turn;
-      if (typeof free === 'string') waiting.set(turn.change.name, free);
-      return typeof free === 'string' ? [] : free;
+    const free = due.flatMap((turn) => {
+      const found = turn.change.kind === 'Deletion' ? deletable(scene, turn, { pruning, updated }) : turn;
+      if (typeof found === 'string') waiting.set(turn.change.name, found);
+      return typeof found === 'string' ? [] : found;
     });
-    const { canary, proving } = withCanary(scene, ledger, due);
-    if (proving.length === due.length) return { due, canary, waiting };
-    const chosen = new Set(proving);
-    for (const turn of due)
-      if (!chosen.has(turn))
-        waiting.set(turn.change.name, 'it has another first wave than the changes before it');
+    if (free.length < due.length) {
+      // A deletion that has to wait may have displaced the change that it waits for.
+      due = candidates = candidates.filter(({ change }) => !waiting.has(change.name));
+      continue;
+    }
+    const { canary, proving } = withCanary(scene, ledger, free);
     due = proving;
+    if (proving.length < free.length) continue;
+    const chosen = new Set(due.map(({ change }) => change));
+    for (const { change } of candidates)
+      if (!chosen.has(change))
+        waiting.set(change.name, 'it has another first wave than the changes before it');
+    return { due, canary, waiting };
   }
 }
 
@@ -78,7 +101,7 @@ function withCanary(
         if (kind === 'Deletion') return release === undefined;
         return (
           accounts?.has(accountFor(scene, one)) ??
-          (release !== undefined && !isSameContent(release, good.get(nameOf(one))))
+          (release !== undefined && !isLeftOut(release) && !isSameContent(release, good.get(nameOf(one))))
         );
       });
     }),

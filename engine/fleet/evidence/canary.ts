@@ -23,9 +23,14 @@ export function canaryOf({ spec, status }: FleetRollout): Canary {
   return status?.canary ?? { wave: spec.waves.find(({ members }) => members > 0)?.number ?? 0 };
 }
 
-/** The own accounts are the canary even if they are left out: the rollout pauses then. Other members that are left out do not count. */
+/**
+ * The own accounts, and the first wave that a set has chosen, are the canary even if they are left out: the rollout pauses then. Other
+ * members that are left out do not count.
+ */
 export function firstCanary(updates: readonly Update[]): Canary {
-  const first = updates.find((update) => update.wave === 0 || isLive(update)) ?? updates[0];
+  const first =
+    updates.find((update) => update.wave === 0 || update.member?.inSet?.isFirst === true || isLive(update)) ??
+    updates[0];
   return { wave: first?.wave ?? 0 };
 }
 

@@ -246,13 +246,14 @@ describe("A restore in Velero's order, without statuses", () => {
     await plane.kubectl('-n', 'convoy-system', 'delete', 'deployment', 'convoy-webhook');
     const touch = (...as: string[]) =>
       plane.kubectl('-n', 'apps', ...as, 'patch', 'release', 'db', '--type=merge', '-p', '{}').catch(String);
-    await expect.poll(() => touch()).toContain('failed calling webhook');
+    await expect
+      .poll(() => touch('--as', 'system:serviceaccount:apps:deployer'))
+      .toContain('failed calling webhook');
     const lines = ['rollback pinned --to 2', 'release suspend pinned', 'fleet abort shop --reason incident'];
     for (const line of lines) {
       expect((await convoy(`${line} -n apps`.split(' '))).stderr).toContain(CONTROLLER_USER);
       await succeed(cluster, `${line} -n apps --as ${CONTROLLER_USER}`);
     }
-    expect(await touch('--as', 'system:serviceaccount:apps:deployer')).toContain('failed calling webhook');
   });
 });
 

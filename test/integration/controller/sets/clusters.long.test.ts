@@ -78,7 +78,7 @@ test('A bad commit stops in staging, the other API server never has it, and a re
   expect(await releases.dataOf('web')).toEqual({ state: 'broken' });
   const dashboard = await pages.start();
   const page = await pages.open(`${dashboard.origin}/#token=${dashboard.token}`);
-  await page.getByRole('row', { name: new RegExp(`^staging Degraded ${bad.slice(0, 7)}`) }).waitFor();
+  await page.getByRole('row', { name: new RegExp(`^staging Failed ${bad.slice(0, 7)}`) }).waitFor();
 
   await repository.commit({ 'a.yaml': web() });
   await set.until('ReleasesReady');

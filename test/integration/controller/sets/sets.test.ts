@@ -196,7 +196,9 @@ test('`set plan` does not announce the deletion of a Release that says prune: di
 
 test('The messages of a set hide what a generator has read from a Secret', async () => {
   await releases.createSecret('sites', { 'a.yaml': 'token: "not valid hunter2hunter2"' });
-  const generators = [{ as: 'site', files: { source: { secret: { name: 'sites' } }, include: ['*.yaml'] } }];
+  const generators = [
+    { as: 'site', files: { source: { secret: { names: ['sites'] } }, include: ['*.yaml'] } },
+  ];
   const spec = { source: { inline: configMapYaml('a') } };
   await set.create({ generators, template: { metadata: { name: '<< site.data.token >>' }, spec } });
   expect(JSON.stringify(await set.until('ExpansionFailed', 'a value from a Secret'))).not.toContain(

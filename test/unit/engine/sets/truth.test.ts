@@ -3,8 +3,10 @@ import { repeats, SEED } from '../../../support/size.ts';
 import { play } from './incident.ts';
 
 const RUNS = repeats({ short: 12, long: 500 });
+/** Each has a rare order of steps. */
+const RARE = [1138, 1187, 1418, 1666];
 
-test.each(Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run))(
+test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run)])(
   'no bad revision passes the canary, and nothing is deleted against the rules: incident %i',
   async (seed) => {
     const { findings, steps } = await play(seed);

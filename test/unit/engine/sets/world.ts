@@ -47,6 +47,8 @@ export class SetWorld {
   isKilled = false;
   record: SetRecord | undefined;
   readonly #deleted = new Map<string, Release>();
+  /** Like the controller, the set decides again only after a change, or when it has asked for that. */
+  #rest: { inputs: unknown[]; untilMs: number } = { inputs: [], untilMs: 0 };
   #kills = 0;
   #ids = 0;
   /** The time while there is no Fleet. */
@@ -64,6 +66,9 @@ export class SetWorld {
   /** One reconcile of the set. @returns whether it has written anything but its status */
   reconcile(): boolean {
     const { set, server, record } = this;
+    const inputs = this.#inputs();
+    if (this.nowMs < this.#rest.untilMs && inputs.every((one, at) => one === this.#rest.inputs[at]))
+      return false;
     const versions = [
       ...versionsInUse(server?.fleet, record, [...this.releases.values(), ...this.#deleted.values()]),
       set.status?.generated,
@@ -95,6 +100,10 @@ export class SetWorld {
         this.releases.delete(release.metadata.name);
       }),
     ];
+    this.#rest = {
+      inputs,
+      untilMs: writes.length > 0 ? 0 : Math.min(decision.requeueAt - START, this.nowMs + 600_000),
+    };
     for (const write of this.isKilled ? writes.slice(0, (this.#kills++ % 2) + 1) : writes) write();
     if (this.isKilled && writes.length > 0) return true;
     if (this.latest === undefined) return writes.length > 0;
@@ -105,6 +114,41 @@ export class SetWorld {
       if (!revisions.has(version) && !store.some((one) => one.version === version))
         this.store.delete(version);
     return writes.length > 0 || decision.pruning.requeueAt === situation.now.getTime();
+  }
+
+  #inputs(): unknown[] {
+    const { set, server, releases } = this;
+    const { state, pause, canary } = (server && currentRollout(server))?.status ?? {};
+    const {
+      conditions = [],
+      version,
+      rollout,
+      currentVersion,
+      completedVersions,
+      hold,
+    } = server?.fleet.status ?? {};
+    const ofFleet = [
+      version,
+      rollout,
+      currentVersion,
+      completedVersions,
+      hold,
+      conditions.map(({ reason }) => reason),
+      state,
+      pause,
+      canary,
+    ];
+    const actions = server?.list<FleetAction>('FleetAction').map(({ status }) => status?.result);
+    const { prunes, revision } = set.status ?? {};
+    const text = JSON.stringify([
+      ofFleet,
+      actions,
+      prunes,
+      revision,
+      server?.fleet.metadata.annotations,
+      releases.size,
+    ]);
+    return [text, set.spec, set.metadata, this.latest, ...releases.values()];
   }
 
   /** Lets time pass. The two controllers take turns. */
