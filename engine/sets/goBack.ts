@@ -34,6 +34,11 @@ export function goBack(
     });
   const isMeant = ({ name, kind }: Change): boolean => (application ?? name) === name && kind !== 'Install';
   const good = new Map(ledger.good);
+  // An orphan may be generated again.
+  const applicationOf = applicationsIn(ledger.good);
+  for (const [name, own] of isCompleted ? ledger.good : [])
+    if (!scene.latest.releases.has(name) && (application === undefined || application === applicationOf(own)))
+      good.set(name, chosen.get(name) ?? own);
   const changes = [...ledger.changes, ...settled.filter((one) => isMeant(one) && !isIn(one, chosen))].map(
     (change): Change => {
       if (!isMeant(change)) return change;

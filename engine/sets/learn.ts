@@ -106,17 +106,22 @@ function afterRollout(scene: Scene, ledger: Ledger): Ledger {
 }
 
 /** The changes that a pause of the gate is about, each with its Release. If no Release stands out, it is about all. */
-function blame({ rollout, live }: Scene, { changes }: Ledger, plan: Plan): Map<Change, string | undefined> {
+function blame(
+  { rollout, live, revisions }: Scene,
+  { changes }: Ledger,
+  plan: Plan,
+): Map<Change, string | undefined> {
   const { member, signal } = rollout?.status?.pause ?? {};
   const own = changes.filter((change) => change.plan === plan.version);
   const named = member?.split('/').slice(1) ?? [];
   const unready = plan.releases.filter((name) =>
     [live.get(name)].some((one) => one && outcomeOf(one) !== 'ready'),
   );
+  const content = revisions.get(plan.version)?.releases;
+  const failing = unready.filter((name) => isSameContent(live.get(name), content?.get(name)));
   // A member that was not updated may only have waited for one that fails.
-  const suspects = new Set(
-    named.length > 0 && (signal !== 'NotUpdated' || unready.length === 0) ? named : unready,
-  );
+  const evidence = signal === 'NotUpdated' ? [failing, unready, named] : [named, failing, unready];
+  const suspects = new Set(evidence.find((names) => names.length > 0));
   const found = own.map(
     (change) => [change, change.wanted.find(([name]) => suspects.has(name))?.[0]] as const,
   );

@@ -5,7 +5,7 @@ import { accountFor } from './firstWave.ts';
 import { isIn } from './goBack.ts';
 import { type Change, hasSameContents, isHeld, isSameContent, type Ledger, type Plan } from './record.ts';
 import { nameOf, outcomeOf, type Scene } from './situation.ts';
-import type { Turns } from './turns.ts';
+import type { Turn, Turns } from './turns.ts';
 
 // Decides when the Fleet gets another revision, and makes it.
 
@@ -22,7 +22,7 @@ export function courseOf({ fleet, rollout }: Scene, version: string | undefined)
 }
 
 /** A rollout is replaced if one of its changes has ended, or another change is due. A pause of a user only ends in the first way. */
-export function needsPlan(scene: Scene, ledger: Ledger, { due }: Turns): boolean {
+export function needsPlan(scene: Scene, ledger: Ledger, { due, canary }: Turns): boolean {
   const { fleet, revisions } = scene;
   const {
     plans: [plan],
@@ -36,7 +36,13 @@ export function needsPlan(scene: Scene, ledger: Ledger, { due }: Turns): boolean
   if (course === 'Completed') return due.length > 0 || isOutdated(scene, ledger, plan);
   const own = changes.filter((change) => change.plan === plan.version && change.goesBack !== true);
   if (own.length !== plan.changes || due.some(({ change }) => change.isRetried === true)) return true;
-  if (course === 'Running') return own.some(isHeld) || due.some(({ change }) => change.plan !== plan.version);
+  const [planned, first] = [new Set(plan.releases), new Set(canary)];
+  const hasNewCanary = ({ change, releases }: Turn): boolean =>
+    change.kind === 'Content' &&
+    change.hasPassedCanary !== true &&
+    releases.some((one) => !planned.has(nameOf(one)) && first.has(accountFor(scene, one)));
+  if (course === 'Running')
+    return own.some(isHeld) || due.some((turn) => turn.change.plan !== plan.version || hasNewCanary(turn));
   return course === 'Halted' && (due.length > 0 || own.length === 0);
 }
 

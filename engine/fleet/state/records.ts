@@ -43,7 +43,9 @@ export function recorderOf(
     const { record } = before.get(member.key) ?? {};
     const kept = rollout && keptOf(member, { rollout, record }, completedVersions);
     const isStranger = record === undefined || (record.state === 'Waiting' && record.laterIn !== undefined);
+    // The names of a set's revisions have no order.
     const isDowngrade =
+      member.inSet === undefined &&
       rollout !== undefined &&
       isStranger &&
       version !== undefined &&

@@ -82,8 +82,11 @@ export class Judge {
   resumed(): void {
     this.#wasResumed = true;
     this.stopped.clear();
-    for (const [name, content] of this.#truth.generated)
-      if (!this.#truth.generated.has(`${partsOf(name)[0]}.staging`)) this.#released.add(content);
+    const { generated, world, isDown } = this.#truth;
+    // While its generator fails, a set cannot bring a deleted canary back.
+    const isGone = (canary: string) => !generated.has(canary) || (isDown && !world.releases.has(canary));
+    for (const [name, content] of generated)
+      if (isGone(`${partsOf(name)[0]}.staging`)) this.#released.add(content);
   }
 
   approvedWave(): void {

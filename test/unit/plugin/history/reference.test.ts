@@ -66,7 +66,7 @@ describe('resolveReference', () => {
   it('throws if no render matches, or several do', () => {
     expect(() => resolveReference({ number: 2 }, shop)).toThrow('has no number 2');
     expect(() => resolveReference({ digest: 'sha256:eeeeee' }, shop)).toThrow('no render of');
-    const near = [`sha256:123456${'01'.repeat(58)}`, `sha256:123456${'1'.repeat(58)}`];
+    const near = [`sha256:123456${'0'.repeat(58)}`, `sha256:123456${'1'.repeat(58)}`];
     expect(() => resolveReference({ digest: 'sha256:123456' }, shop, near)).toThrow('2 renders of');
   });
 });
