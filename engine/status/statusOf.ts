@@ -206,7 +206,7 @@ function historyOf(
     ...render,
     appliedAt: now,
     by,
-    ...commandFieldsOf(release),
+    ...commandFieldsOf(release, render.renderRef),
   });
   const all = latest?.renderRef === render.renderRef ? history : [entry, ...history];
   const limit = spec.historyLimit ?? DEFAULTS.historyLimit;

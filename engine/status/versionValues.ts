@@ -24,7 +24,10 @@ export function givenValuesIn(helm: Helm = {}): GivenValues {
 }
 
 /** For a new entry. A later commit under the same spec is not the work of the command. */
-export function commandFieldsOf(release: Release): Pick<HistoryEntry, 'command' | 'values'> {
+export function commandFieldsOf(
+  release: Release,
+  renderRef: string,
+): Pick<HistoryEntry, 'command' | 'values'> {
   const { metadata, spec, status } = release;
   const mark = commandOf(release);
   if (mark === undefined) return {};
@@ -32,10 +35,15 @@ export function commandFieldsOf(release: Release): Pick<HistoryEntry, 'command' 
   const isOwn =
     generation === metadata.generation &&
     status?.history?.some(({ command }) => command?.generation === generation) !== true;
-  const values = canonicalJson(givenValuesIn(spec.content?.helm));
+  // When a version returns, the spec may have the values of the one that is taken back.
+  const earlier = status?.history?.find((one) => one.renderRef === renderRef);
+  const values =
+    (earlier ?? spec.pin) === undefined ? canonicalJson(givenValuesIn(spec.content?.helm)) : earlier?.values;
   return {
     ...(isOwn && { command: defined({ generation, by, input }) }),
-    ...(contentTypeOf(spec) === 'helm' && values.length <= MAX_VALUES_TEXT && { values }),
+    ...(contentTypeOf(spec) === 'helm' &&
+      values !== undefined &&
+      values.length <= MAX_VALUES_TEXT && { values }),
   };
 }
 
