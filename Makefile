@@ -21,9 +21,10 @@ TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),contro
 
 .PHONY: help install demo demo-fleet test test-long test-node test-charts check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-set bench-dashboard bench-limits leader-kills watch-cuts clean
 
-help: ## list the targets
-	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' $(firstword $(MAKEFILE_LIST)) | expand -t 21
+help:
+	@sed -n -e 's/^#: \(.*\)/\1:/p' -e 's/^\([a-z-]*\):.*## /  make \1~/p' $(firstword $(MAKEFILE_LIST)) | tr '~' '\t' | expand -t 28
 
+#: Start here
 demo: install build ## a shop applied on a real Kubernetes, live (KEEP=1 leaves it running, PINNED=1 takes nothing from conda-forge)
 	@node test/demo/demo.ts $(DEMO_FLAGS)
 
@@ -35,6 +36,10 @@ test test-charts: export CONVOY_TEST_CONDA = $(if $(PINNED),,1)
 test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it, LAG=watches,answers,tests provokes races, PINNED=1 takes nothing from conda-forge)
 	@node test/run/main.ts $(TESTS)
 
+image: ## dist/convoy-image.tar, for installing Convoy on a cluster (ARCH='amd64 arm64')
+	@PATH='$(MACHINE_PATH)' tools/image/make.sh $(ARCH)
+
+#: More tests
 test-long: install build controlplane ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)
 	@CONVOY_TEST_LONG=1 CONVOY_TEST_RESUME=$(RESUME) CONVOY_TEST_REPEAT=$(or $(REPEAT),1) node test/run/main.ts $(TESTS)
 
@@ -55,6 +60,7 @@ $(CHECKS:%=check-%): check-%: install
 	@npm run --silent check:$*
 	@echo 'check passed: $*'
 
+#: Build
 build: install ## dist/kubectl-convoy, and dist/image: the programs that run in a cluster
 	@node tools/plugin/build.ts
 	@node tools/image/build.ts
@@ -76,9 +82,6 @@ debian: install
 tools: install ## the helm and kustomize that Convoy renders with, in a folder for your PATH (built once, then cached)
 	@node tools/programs/go.ts render
 
-image: install ## dist/convoy-image.tar: the image of controller and webhook, built without a container engine (ARCH='amd64 arm64')
-	@node tools/image/archive.ts $(ARCH)
-
 chart: install ## dist/chart/convoy: the Helm chart, with the same objects as `kubectl convoy install`
 	@node tools/chart/chart.ts
 
@@ -91,6 +94,10 @@ release: install build ## dist/release: executables, archives, image, krew manif
 	@signer="$$(node tools/programs/go.ts signer | tail -1)"; \
 	  node tools/release/main.ts "$$signer" '$(RELEASE_URL)' '$(RELEASE_IMAGE)'
 
+clean: ## remove what was built and installed here
+	@rm -rf dist node_modules
+
+#: Docs and generated files
 generate: install ## CRDs, API reference, dashboard and alerts
 	@node tools/generate/generate.ts
 
@@ -102,6 +109,7 @@ pictures: build $(if $(RECORD),kubernetes) ## the pictures in README and docs (R
 links: install ## check the links of the docs to other sites, which needs the internet
 	@node test/run/externalLinks.ts
 
+#: Benchmarks
 bench-apply: build kubernetes ## 500 ConfigMaps against a bare loop of applies
 	@node test/bench/apply.ts
 
@@ -156,14 +164,12 @@ bench-dashboard: build kubernetes ## the dashboard with 500 Releases and with 10
 bench-limits: install build controlplane ## the tests that have limits of time, one at a time, with these limits checked
 	@CONVOY_TEST_LONG=1 CONVOY_TEST_TIMES=1 node test/run/main.ts $(or $(TESTS),$(TIMED_TESTS))
 
+#: Faults
 leader-kills: build kubernetes ## the leading one of two controllers killed or frozen 50 times: how soon the other one acts, and that one acts at a time
 	@node test/faults/killedLeaders.ts
 
 watch-cuts: build kubernetes ## connections to the API server cut, frozen and refused 100 times, and it restarted: how long each held things up
 	@node test/faults/cutWatches.ts
-
-clean: ## remove what was built and installed here
-	@rm -rf dist node_modules
 
 install: $(INSTALLED)
 	@:

@@ -729,17 +729,22 @@ export const VERBS: readonly Verb[] = [
     flags: [
       ...['namespace', 'namespaced', 'grant', 'team', 'members'],
       ...INSTALL_FLAGS,
-      ...['dry-run', 'output', 'local'],
+      ...['from-git', 'path', 'branch', 'git-login'],
+      ...['dry-run', 'no-shipped-rules', 'output', 'local'],
     ] as const,
     flagTexts: {
       ...INSTALL_TEXTS,
       local: 'Install only what --local needs: CRDs, health rules and roles',
+      path: 'With --from-git: the folder of this cluster, from the top of the repository',
+      branch: 'With --from-git: the branch (default: that of the repository)',
+      'no-shipped-rules': 'With --dry-run: leave the health rules out',
       output: 'With --dry-run: yaml (default), json',
     },
     examples: [
       ['install --grant edit', 'Releases in the current namespace may write its usual objects'],
       ['install --push registry.example/tools/convoy', 'Upload the image first'],
       ['install --namespaced -n shop --grant edit', 'Manage only the namespace shop'],
+      ['install --from-git https://git.example/fleet.git --path clusters/prod', 'Follow a folder in Git'],
       ['install --dry-run', 'Print all manifests, and change nothing'],
     ],
     load: async () => (await import('./local/install.ts')).installOrPrepare,

@@ -2,6 +2,7 @@ import { GROUP, RESOURCES } from '../../api/group.ts';
 import { groupOf, type KubeObject } from '../../api/object.ts';
 import { mutatingConfiguration, validatingConfiguration } from '../admission/registration.ts';
 import { PUSH_NAME, PUSH_PORT } from '../source/pushes.ts';
+import { defined } from '../objects/value.ts';
 
 /** The files of manifests/ that belong to an installation, parsed, by path, such as `install/roles/roles.yaml`. */
 export type Manifests = Readonly<Record<string, readonly KubeObject[]>>;
@@ -99,6 +100,29 @@ export function objectsOf(parts: Installation): KubeObject[] {
   return [namespace, crds, access, programs, webhooks, healthRules].flat();
 }
 
+/** The opposite of objectsOf. */
+export function partsOf(objects: readonly KubeObject[]): Installation {
+  const parts: Installation = {
+    namespace: [],
+    crds: [],
+    access: [],
+    programs: [],
+    webhooks: [],
+    healthRules: [],
+  };
+  for (const object of objects) parts[PARTS.get(object.kind) ?? 'access'].push(object);
+  return parts;
+}
+
+const PARTS = new Map<string, keyof Installation>([
+  ['Namespace', 'namespace'],
+  ['CustomResourceDefinition', 'crds'],
+  ['Deployment', 'programs'],
+  ['ValidatingWebhookConfiguration', 'webhooks'],
+  ['MutatingWebhookConfiguration', 'webhooks'],
+  ['GlobalHealthRuleSet', 'healthRules'],
+]);
+
 /** Objects that all installations of a cluster share. */
 export function isShared({ kind, metadata }: KubeObject): boolean {
   return (
@@ -139,6 +163,7 @@ function configurations({ namespace, isNamespaced }: InstallSettings): KubeObjec
 interface Container {
   name: string;
   image: string;
+  imagePullPolicy?: string | undefined;
   args: string[];
   ports?: { containerPort: number }[];
   resources?: object | undefined;
@@ -146,6 +171,11 @@ interface Container {
 
 interface Deployment extends KubeObject {
   spec: { template: { spec: { containers: Partial<Container>[] } } };
+}
+
+/** Nodes would look for the default name on Docker Hub, where it is not ours. */
+export function isOnlyLoaded(image: string): boolean {
+  return image.startsWith('convoy:');
 }
 
 function withSettings(program: KubeObject, settings: InstallSettings): KubeObject {
@@ -162,7 +192,12 @@ function withSettings(program: KubeObject, settings: InstallSettings): KubeObjec
     };
   const pushes = name === 'controller' &&
     settings.receivesPushes === true && { args: [...args, `--push-listen=:${PUSH_PORT}`] };
-  const changed = withContainer(JSON.parse(placed) as KubeObject, { image, ...listening, ...pushes });
+  const changed = withContainer(JSON.parse(placed) as KubeObject, {
+    image,
+    imagePullPolicy: isOnlyLoaded(image) ? 'Never' : undefined,
+    ...listening,
+    ...pushes,
+  });
   return withPullSecrets(changed, settings.imagePullSecrets ?? []);
 }
 
@@ -188,7 +223,7 @@ export function containerOf(program: KubeObject, name?: string): Container {
 export function withContainer(program: KubeObject, change: Partial<Container>): KubeObject {
   const { spec } = program as Deployment;
   const { template } = spec;
-  const containers = template.spec.containers.map((container) => ({ ...container, ...change }));
+  const containers = template.spec.containers.map((container) => defined({ ...container, ...change }));
   return { ...program, spec: { ...spec, template: { ...template, spec: { ...template.spec, containers } } } };
 }
 

@@ -39,6 +39,8 @@ export interface ProgramState {
 }
 
 const NO_IMAGE: ReadonlySet<string> = new Set(['ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName']);
+/** What registries answer if another try would not help. */
+const FOR_GOOD = /not found|manifest unknown|denied|unauthorized|authorization failed|no such host/i;
 /** A first crash can pass, for example if rights were granted a moment later. */
 const CRASHES = 3;
 
@@ -87,7 +89,8 @@ export function programState({ metadata, spec, status = {} }: Program, pods: rea
   const trouble = podGroups(pods).find(({ severity }) => severity === 'failing');
   if (trouble === undefined) return { phase: 'starting', text };
   const what = `${podGroupText(trouble)}: ${trouble.message}`;
-  if (NO_IMAGE.has(trouble.reason)) return { phase: 'failed', text: what, trouble, lacksImage: true };
+  if (NO_IMAGE.has(trouble.reason) || (trouble.reason === 'ErrImagePull' && FOR_GOOD.test(trouble.message)))
+    return { phase: 'failed', text: what, trouble, lacksImage: true };
   const hasFailed = trouble.reason === 'CrashLoopBackOff' && trouble.restarts[1] >= CRASHES;
   return { phase: hasFailed ? 'failed' : 'starting', text: what, trouble };
 }

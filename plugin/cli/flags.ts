@@ -97,6 +97,11 @@ export const FLAGS = {
     'RESOURCE.GROUP',
     'Let Fleets in the namespaces of --team have members of this kind; repeatable',
   ),
+  'from-git': text(
+    'URL',
+    'In a checkout of this repository: let the cluster and Convoy itself follow the folder of --path',
+  ),
+  'git-login': list('KEY=FILE', 'A part of the login for --from-git, such as password=token.txt; repeatable'),
   'controller-arg': list(
     'FLAG',
     'Give the controller a flag, written as --controller-arg=--NAME=VALUE; --NAME- removes it; repeatable',

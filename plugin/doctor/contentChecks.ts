@@ -3,9 +3,21 @@ import type { Condition, Release } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { type Check, error, warning } from './finding.ts';
+import { isRoot } from '../../engine/installation/root.ts';
 
 /** Faults of what users have created. */
 export const CONTENT_CHECKS: Readonly<Record<string, Check>> = {
+  'the root Release': ({ releases }) =>
+    releases.filter(isRoot).flatMap(({ metadata: { name, namespace = '' }, status }) => {
+      const ready = conditionOf(status?.conditions, 'Ready');
+      const fix = [
+        'commit and push the files that install --from-git has written',
+        `kubectl convoy release why ${name} -n ${namespace}`,
+      ];
+      return ready?.status === 'True'
+        ? []
+        : warning('this cluster follows Git, and its root Release is not ready', fix, ready?.message);
+    }),
   'ServiceAccounts of Releases': ({ releases }) => {
     const denied = releases.filter(
       ({ status }) => conditionOf(status?.conditions, 'Ready')?.reason === 'AccessDenied',

@@ -16,9 +16,10 @@ type LivePrograms = readonly (Program | undefined)[];
 /** @throws CliProblem if one is switched off: only its user knows whether it may run again */
 export async function findPrograms(
   client: KubeClient,
-  programs: readonly KubeObject[],
+  settings: InstallRecord['settings'],
   { force }: ApplyOptions,
 ): Promise<LivePrograms> {
+  const { programs } = installation(shippedManifests(), settings);
   const found = await Promise.all(
     programs.map(({ metadata }) => findLive<Program>(client, DEPLOYMENTS, metadata)),
   );

@@ -20,6 +20,8 @@ export interface ApplyOptions {
   force: boolean;
   /** Fields that are changed in any case. */
   mayTake?: RegExp;
+  /** Default: INSTALLER. */
+  manager?: string;
   signal: AbortSignal;
 }
 
@@ -77,16 +79,16 @@ export async function applyThroughWebhook(
 async function applyObject(
   client: KubeClient,
   object: KubeObject,
-  { force, mayTake, signal }: ApplyOptions,
+  { force, mayTake, signal, manager = INSTALLER }: ApplyOptions,
 ): Promise<void> {
   try {
-    await client.apply(resourceOf(object), object, { fieldManager: INSTALLER, force, signal });
+    await client.apply(resourceOf(object), object, { fieldManager: manager, force, signal });
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     if (error.status !== 409) throw REFUSALS.has(error.status) ? new Refused(object, error) : error;
     if (force || mayTake === undefined || !fieldsOf(error).every((field) => mayTake.test(field)))
       throw conflict(object, error);
-    await applyObject(client, object, { force: true, signal });
+    await applyObject(client, object, { force: true, signal, manager });
   }
 }
 
@@ -125,13 +127,18 @@ function conflict(object: KubeObject, error: ApiError): CliProblem {
   });
 }
 
-/** Deletes an object if `install` has applied it. @returns false if it was kept, or did not exist */
-export async function deleteInstalled(client: KubeClient, object: KubeObject): Promise<boolean> {
+/** Deletes an object if one of these managers has applied it. @returns false if it was kept, or did not exist */
+export async function deleteInstalled(
+  client: KubeClient,
+  object: KubeObject,
+  managers = [INSTALLER],
+): Promise<boolean> {
   const resource = resourceOf(object);
 
   // Somebody else may have deleted the object, or its CRD.
   const live = await client.get(resource, object.metadata).catch(unlessGone);
-  if (live?.metadata.managedFields?.some(({ manager }) => manager === INSTALLER) !== true) return false;
+  if (live?.metadata.managedFields?.some(({ manager = '' }) => managers.includes(manager)) !== true)
+    return false;
   const deleting = client.delete(resource, object.metadata, { uid: live.metadata.uid });
   return (await deleting.then(() => true, unlessGone)) ?? false;
 }

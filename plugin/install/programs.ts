@@ -12,6 +12,8 @@ import { readLogLines } from '../../client/pods/readPods.ts';
 import { withMirrors } from '../../client/session/follow.ts';
 import type { Session } from '../../client/session/session.ts';
 import type { Note } from './steps.ts';
+import { isOnlyLoaded } from '../../engine/installation/installation.ts';
+import { unlessGone } from '../../kube/transport/errors.ts';
 
 /**
  * Waits until a program of Convoy has a ready pod.
@@ -28,10 +30,13 @@ export async function untilReady(
     const deployments = mirror<Program>(DEPLOYMENTS, { namespace, fieldSelector: `metadata.name=${name}` });
     const pods = mirror<Pod>(PODS, { namespace, labelSelector: `app.kubernetes.io/name=${name}` });
     await Promise.all([deployments.first, pods.first]);
+    const replaced = await replaceImageless(session, deployments.list()[0], pods.list());
     for (;;) {
       const [deployment] = deployments.list();
       if (deployment === undefined) throw new CliProblem(`Deployment ${name} in ${namespace} was deleted`);
-      const current = pods.list().filter((pod) => isOfVersion(deployment, pod));
+      const current = pods
+        .list()
+        .filter((pod) => isOfVersion(deployment, pod) && !replaced.has(pod.metadata.uid));
       const state = programState(deployment, current);
       if (state.phase === 'ready') return state.text;
       if (state.phase === 'failed') throw await failure(session, deployment, state);
@@ -55,12 +60,7 @@ async function failure(
   if (lacksImage)
     return new CliProblem(`pods cannot get the image ${spec.template.spec.containers[0]?.image ?? ''}`, {
       why: [text],
-      hints: [
-        ...loginHints(spec.template.spec.imagePullSecrets ?? [], namespace),
-        'use an image that your nodes can pull: --image REGISTRY/convoy:VERSION',
-        'or upload the image first, and use it: --push REGISTRY/REPOSITORY -f convoy-image.tar',
-        'on a local cluster, load it: make image && kind load image-archive dist/convoy-image.tar',
-      ],
+      hints: imageHints(spec.template.spec, namespace),
     });
   const { pod = '', container = '' } = trouble ?? {};
   const logs = pod === '' ? [] : await readLogLines(session, { namespace, pod, container, previous: true });
@@ -72,6 +72,33 @@ async function failure(
         : `to see its log: kubectl -n ${namespace} logs ${pod} --previous`,
     ],
   });
+}
+
+function imageHints(
+  { containers, imagePullSecrets = [] }: Program['spec']['template']['spec'],
+  namespace: string,
+): string[] {
+  return [
+    ...(isOnlyLoaded(containers[0]?.image ?? '') ? [] : loginHints(imagePullSecrets, namespace)),
+    'build the image in a clone of Convoy: make image',
+    'for kind, load it: kind load image-archive dist/convoy-image.tar',
+    'for minikube: minikube image load dist/convoy-image.tar',
+    'for k3d: k3d image import dist/convoy-image.tar',
+    'for a registry, add: --push REGISTRY/REPOSITORY -f dist/convoy-image.tar',
+    'or name an image that your nodes can pull: --image REGISTRY/convoy:VERSION',
+  ];
+}
+
+/** The user may have loaded the image since the last command, and a kubelet looks again only after a while. @returns their UIDs */
+async function replaceImageless(
+  { client }: Session,
+  deployment: Program | undefined,
+  pods: readonly Pod[],
+): Promise<Set<unknown>> {
+  const lacking = pods.filter((pod) => deployment && programState(deployment, [pod]).lacksImage);
+  for (const { metadata } of lacking)
+    await client.delete(PODS, metadata, { uid: metadata.uid }).catch(unlessGone);
+  return new Set(lacking.map(({ metadata }) => metadata.uid));
 }
 
 function loginHints(secrets: readonly { name: string }[], namespace: string): string[] {

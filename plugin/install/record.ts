@@ -15,6 +15,8 @@ export interface InstallRecord {
   objects: KubeObject[];
   /** Rights of Releases. An upgrade keeps them. */
   grants: KubeObject[];
+  /** For an installation that follows Git: the folder in the repository, and whether the cluster refuses the sync-wave webhook. */
+  git?: { url: string; path: string; lacksSyncWave?: boolean } | undefined;
 }
 
 const NAME = 'convoy-installation';
@@ -48,13 +50,11 @@ function parse(text: string, namespace: string): InstallRecord {
 
 /** Written before the first object is applied, so that nothing is forgotten if the command is interrupted. */
 export async function writeRecord(client: KubeClient, record: InstallRecord): Promise<void> {
-  const { settings, objects, grants } = record;
-  const short = { ...record, objects: objects.map(named), grants: grants.map(named) };
   const options = { fieldManager: INSTALLER, force: true };
-  await client.apply(CONFIG_MAPS, recordObject(settings.namespace, short), options);
+  await client.apply(CONFIG_MAPS, recordObject(record.settings.namespace, record), options);
 }
 
-function named({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): KubeObject {
+export function named({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): KubeObject {
   return { apiVersion, kind, metadata: { name, ...(namespace === undefined ? {} : { namespace }) } };
 }
 
@@ -63,7 +63,17 @@ export function recordObject(namespace: string, record?: InstallRecord): KubeObj
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name: NAME, namespace, labels: { [LABEL]: 'true' } },
-    ...(record === undefined ? {} : { data: { record: JSON.stringify(record) } }),
+    ...(record === undefined
+      ? {}
+      : {
+          data: {
+            record: JSON.stringify({
+              ...record,
+              objects: record.objects.map(named),
+              grants: record.grants.map(named),
+            }),
+          },
+        }),
   };
 }
 

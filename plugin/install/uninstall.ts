@@ -1,16 +1,18 @@
-import { RESOURCES } from '../../api/group.ts';
+import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { count } from '../../api/text.ts';
 import { isShared } from '../../engine/installation/installation.ts';
 import type { KubeClient } from '../../kube/client.ts';
+import { LEASES } from '../../kube/lease/record.ts';
 import { SECRETS, CONFIG_MAPS } from '../../kube/resource.ts';
-import { unlessGone } from '../../kube/transport/errors.ts';
+import { isForbidden, unlessGone } from '../../kube/transport/errors.ts';
 import type { Command } from '../cli/command.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { withSession } from '../../client/session/session.ts';
-import { deleteInstalled } from './objects.ts';
+import { deleteInstalled, INSTALLER } from './objects.ts';
 import { findRecords, type InstallRecord, recordObject, chosenAmong } from './record.ts';
 import { Steps } from './steps.ts';
+import { ROOT_NAME } from '../../engine/installation/root.ts';
 
 /** The kinds that users create. As long as one exists, the CRDs stay: deleting a CRD deletes its objects. */
 const USED = [
@@ -32,16 +34,23 @@ export const uninstall: Command = async (call) => {
     const steps = new Steps(call);
     const { namespace } = record.settings;
     const ofKinds = (...kinds: string[]) => record.objects.filter(({ kind }) => kinds.includes(kind));
+    const managers = record.git === undefined ? [INSTALLER] : [INSTALLER, FIELD_MANAGER];
+    const removal = async (objects: readonly KubeObject[]): Promise<string> => {
+      const deleted = await Promise.all(objects.map((object) => deleteInstalled(client, object, managers)));
+      return `${count(deleted.filter(Boolean).length, 'object')} deleted`;
+    };
+    // The root Release would bring everything back.
+    if (record.git !== undefined) await steps.run('root Release', () => suspendRoot(client, record));
     // First: without the webhook, they would block all changes of Releases.
     await steps.run('webhook', () =>
-      removal(client, ofKinds('ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration')),
+      removal(ofKinds('ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration')),
     );
-    await steps.run('programs', () => removal(client, ofKinds('Deployment')));
+    await steps.run('programs', () => removal(ofKinds('Deployment')));
     await steps.run('other objects', async () => {
       const isKept = (object: KubeObject): boolean =>
         object.kind === 'Namespace' || (isShared(object) && (others.length > 0 || used.length > 0));
       const rest = [...record.grants, ...record.objects].filter((object) => !isKept(object));
-      const text = await removal(client, rest);
+      const text = await removal(rest);
       await deleteOwn(client, namespace);
       return text;
     });
@@ -61,14 +70,31 @@ function chosen(records: readonly InstallRecord[], namespace: string | undefined
   return record;
 }
 
-async function removal(client: KubeClient, objects: readonly KubeObject[]): Promise<string> {
-  const deleted = await Promise.all(objects.map((object) => deleteInstalled(client, object)));
-  return `${count(deleted.filter(Boolean).length, 'object')} deleted`;
+/** As the controller, so that it also works while the webhook is down. */
+async function suspendRoot(
+  client: KubeClient,
+  { settings: { namespace }, git }: InstallRecord,
+): Promise<string> {
+  const asController = client.as({ user: `system:serviceaccount:${namespace}:convoy-controller` });
+  const patch = { type: 'merge', patch: { spec: { suspend: true } } } as const;
+  // An earlier try may have removed the rights of the controller.
+  await asController
+    .patch(RESOURCES.Release, { namespace, name: ROOT_NAME }, patch)
+    .catch((error: unknown) => {
+      if (!isForbidden(error)) throw error;
+      return client.patch(RESOURCES.Release, { namespace, name: ROOT_NAME }, patch);
+    })
+    .catch(unlessGone);
+  return `suspended; its files in ${git?.path ?? ''} and its login stay`;
 }
 
-/** The Secret with the certificates, which the webhook has created. */
+/** What the programs have created. The controller has no right left to give up its Leases, which would keep `--local` from working. */
 async function deleteOwn(client: KubeClient, namespace: string): Promise<void> {
   await client.delete(SECRETS, { namespace, name: 'convoy-webhook-tls' }).catch(unlessGone);
+  const { items } = await client.list(LEASES, { namespace });
+  for (const { metadata } of items)
+    if (/^convoy-controller(-\d+)?$/.test(metadata.name))
+      await client.delete(LEASES, metadata).catch(unlessGone);
 }
 
 /** @returns such as `3 Releases` for each kind of which objects exist that no installation has brought */

@@ -8,7 +8,11 @@ import { applyObjects } from '../install/objects.ts';
 export const installOrPrepare: Command = async (call) => {
   const { flags, io } = call;
   if (!flags.local) return await install(call);
-  if (flags.dryRun) throw usageProblem('--local and --dry-run cannot be used together', 'remove one of them');
+  if (flags.dryRun || flags.fromGit !== undefined)
+    throw usageProblem(
+      `--local and ${flags.dryRun ? '--dry-run' : '--from-git'} cannot be used together`,
+      'remove one of them',
+    );
   const { installApi, rolesForUsers } = await import('./api.ts');
   return await whileConnected(call, async ({ client }, signal) => {
     const done = await installApi(client, signal);

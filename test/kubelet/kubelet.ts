@@ -114,7 +114,8 @@ export class Kubelet {
   /** Runs the container again whenever it ends, until the pod is deleted. */
   async #run(pod: ApiObject, running: Running): Promise<void> {
     const [container] = (pod['spec'] as { containers: [Container] }).containers;
-    if (container.image !== IMAGE) {
+    // With a suffix, the image stands for a later version.
+    if (container.image !== IMAGE && container.image !== `${IMAGE}-next`) {
       await this.#report(pod, noImage(container));
       return;
     }

@@ -83,6 +83,10 @@ function template({ access, programs, webhooks }: ReturnType<typeof installation
         '{{- if not (regexMatch "(^| )--(act-as-controller|default-service-account)" (join " " .Values.controller.args)) }}\n$&\n{{- end }}',
       )
       .replace(`containerPort: ${DEFAULT_WEBHOOK_PORT}`, 'containerPort: {{ .Values.webhook.port }}')
+      .replaceAll(
+        /^ *imagePullPolicy: Never$/gm,
+        '{{- if hasPrefix "convoy:" .Values.image }}\n$&\n{{- end }}',
+      )
       .replaceAll('replicas: REPLICAS', 'replicas: {{ .Values.replicas }}')
       // It is the last webhook of the last object.
       .replace(
@@ -117,7 +121,15 @@ function withValues(object: KubeObject): KubeObject {
       ['imagePullSecrets', 'nodeSelector', 'tolerations'].map((field) => [field, `OPTIONAL ${field}`]),
     ),
     ...pods.spec,
-    containers: [{ ...own, args, env: more(own, 'env'), volumeMounts: more(own, 'volumeMounts') }],
+    containers: [
+      {
+        ...own,
+        imagePullPolicy: 'Never',
+        args,
+        env: more(own, 'env'),
+        volumeMounts: more(own, 'volumeMounts'),
+      },
+    ],
     volumes: more(pods.spec, 'volumes'),
   };
   return { ...object, spec: { ...spec, replicas: 'REPLICAS', template: { ...pods, spec: podSpec } } };

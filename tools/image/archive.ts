@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { create } from 'tar';
 import { CONTAINER_CONFIG, writeContent } from './content.ts';
 import { type Blob, type Layer, writeLayer } from './layer.ts';
@@ -155,6 +155,6 @@ if (import.meta.main) {
     say: (line) => console.log(line),
   });
   console.log(
-    `${IMAGE_ARCHIVE} is ready. Load it with one of: docker load -i FILE, kind load image-archive FILE`,
+    `${relative(ROOT, IMAGE_ARCHIVE)} is ready. Load it with one of: docker load -i FILE, kind load image-archive FILE`,
   );
 }

@@ -1,7 +1,7 @@
 import { cp, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { ensurePrograms } from '../programs/go.ts';
-import type { Architecture } from './architecture.ts';
+import { type Architecture, architectureOf, OWN_ARCHITECTURE } from './architecture.ts';
 import { buildImage } from './build.ts';
 import { copyDebian, type DebianPackage } from './debian.ts';
 import { imageNode } from './node.ts';
@@ -62,4 +62,11 @@ export async function writeBase(
   for (const [path, text] of Object.entries(ACCOUNTS)) await writeFile(join(system, path), text);
   for (const program of [node, ...programs]) await cp(program, join(runtime, 'usr/bin', basename(program)));
   return { debian, programs };
+}
+
+// For the Dockerfile.
+if (import.meta.main) {
+  const [folder = '.', architecture = OWN_ARCHITECTURE] = process.argv.slice(2);
+  const layers = [join(folder, 'system'), join(folder, 'runtime'), join(folder, 'convoy')] as const;
+  await writeContent(layers, architectureOf(architecture), (line) => console.log(line));
 }

@@ -39,6 +39,8 @@ spec:
       containers:
         - name: controller
           image: convoy:0.1.0
+          # A node would look for this name on Docker Hub. With an image in a registry, add the component ../pulled.
+          imagePullPolicy: Never
           # Node would not collect the processes that git leaves behind.
           command: [tini, --, node, --max-semi-space-size=8, --heap-growing-percent=25, controller/main.js]
           # Releases without spec.serviceAccountName act as this ServiceAccount of their namespace, and not with the rights of

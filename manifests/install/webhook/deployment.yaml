@@ -35,6 +35,8 @@ spec:
       containers:
         - name: webhook
           image: convoy:0.1.0
+          # A node would look for this name on Docker Hub. With an image in a registry, add the component ../pulled.
+          imagePullPolicy: Never
           command: [node, --max-semi-space-size=2, --heap-growing-percent=25, webhook/main.js]
           args: [--namespace=convoy-system]
           ports:

@@ -17,6 +17,7 @@ export interface Answer {
 export interface RunOptions {
   kubeconfig?: string;
   stdin?: string;
+  cwd?: string;
   env?: NodeJS.ProcessEnv;
 }
 
@@ -33,7 +34,7 @@ export interface Running {
 /** Runs `kubectl convoy …` from this checkout. */
 export interface Convoy {
   (args: readonly string[], options?: RunOptions): Promise<Answer>;
-  start(args: readonly string[], options?: Omit<RunOptions, 'stdin'>): Running;
+  start(args: readonly string[], options?: Omit<RunOptions, 'stdin' | 'cwd'>): Running;
   /** The environment for kubectl, with the plugin on the PATH. */
   environment(): NodeJS.ProcessEnv;
 }
@@ -52,9 +53,7 @@ export function useConvoy(cluster: Pick<Cluster, 'kubeconfigPath'>): Convoy {
     return { ...process.env, PATH: path, KUBECONFIG: kubeconfig, ...env };
   };
   const convoy = (args: readonly string[], options: RunOptions = {}): Promise<Answer> =>
-    run(PLUGIN_FILE, args, options.stdin ?? '', environment(options)).then((answer) =>
-      searched(args, answer),
-    );
+    run(PLUGIN_FILE, args, options, environment(options)).then((answer) => searched(args, answer));
   return Object.assign(convoy, {
     start: (args: readonly string[], options: RunOptions = {}) =>
       start(PLUGIN_FILE, args, environment(options)),
@@ -102,13 +101,13 @@ function start(program: string, args: readonly string[], env: NodeJS.ProcessEnv)
 function run(
   program: string,
   args: readonly string[],
-  stdin: string,
+  { stdin = '', cwd }: RunOptions,
   env: NodeJS.ProcessEnv,
 ): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const child = execFile(
       ...tied(program, args),
-      { env, maxBuffer: 16 * 1024 * 1024 },
+      { cwd, env, maxBuffer: 16 * 1024 * 1024 },
       (error, stdout, stderr) => {
         if (error === null) resolve({ code: 0, stdout, stderr });
         else if (typeof error.code === 'number') resolve({ code: error.code, stdout, stderr });

@@ -1,0 +1,266 @@
+// `install --from-git`, and later changes of such an installation (docs/operation/install.md, "A cluster that follows Git").
+import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
+import type { KubeObject } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { withoutSyncWave } from '../../engine/admission/registration.ts';
+import { grantObjects, memberGrants, replacedBindings } from '../../engine/installation/grants.ts';
+import { objectsOf } from '../../engine/installation/installation.ts';
+import { isRoot, rootRelease } from '../../engine/installation/root.ts';
+import { defined, sameJson } from '../../engine/objects/value.ts';
+import { safePath } from '../../engine/source/files.ts';
+import { hasCredentials } from '../../engine/source/gitUrl.ts';
+import { NAMESPACES } from '../../kube/resource.ts';
+import { serverVersion } from '../../kube/serverVersion.ts';
+import { isAlreadyExists, unless, unlessGone } from '../../kube/transport/errors.ts';
+import { review } from '../apply/check.ts';
+import { textOf } from '../cli/io.ts';
+import { bring, type Change, requireVersion } from './bring.ts';
+import { findPrograms } from './deployments.ts';
+import { GitFiles } from './gitFiles.ts';
+import { LOGIN_SECRET, loginOf } from './gitLogin.ts';
+import { requireNamespaces } from './namespaces.ts';
+import { applyObjects, applyThroughWebhook, resourceOf, untilObjects } from './objects.ts';
+import {
+  merged,
+  type Plan,
+  planOf,
+  refuseDowngrade,
+  settingsOf,
+  teamsOf,
+  without,
+  withPushedImage,
+} from './plan.ts';
+import { ensurePushSecret } from './pushSecret.ts';
+import { type InstallRecord, named } from './record.ts';
+import { Steps } from './steps.ts';
+
+type Place = NonNullable<InstallRecord['git']>;
+
+export async function throughGit(change: Change): Promise<void> {
+  const { flags, io } = change.call;
+  const place = placeOf(change);
+  const files = await GitFiles.open(place, io.env);
+  await (flags.fromGit === undefined ? rewriteFiles : bootstrap)(change, files, place);
+}
+
+function placeOf({ call: { flags }, before }: Change): Place {
+  const { fromGit: url = '' } = flags;
+  if (flags.fromGit === undefined && before?.git !== undefined) return before.git;
+  const path = flags.path === undefined ? undefined : safePath(flags.path);
+  if (path === undefined)
+    throw usageProblem(
+      '--from-git needs a folder of the repository',
+      'add --path clusters/NAME, from the top of the repository',
+    );
+  if (hasCredentials(url))
+    throw usageProblem(
+      'the URL of --from-git has a login, which would be committed',
+      'remove it, and use --git-login',
+    );
+  return { url, path: path || '.' };
+}
+
+/** Files that exist are installed as they are, so that a new cluster gets what the old one had. */
+async function bootstrap(change: Change, files: GitFiles, place: Place): Promise<void> {
+  const { call, session, before, options } = change;
+  const { flags, io } = call;
+  const { client } = session;
+  const [written, writtenRoot] = [await files.readPlan(), await files.readRoot()];
+  const { namespace } = written?.record.settings ?? settingsOf(call, before, session.namespace);
+  const secretRef = flags.gitLogin.length > 0 ? { name: LOGIN_SECRET } : undefined;
+  const root =
+    writtenRoot ??
+    rootRelease(namespace, defined({ url: place.url, branch: flags.branch, secretRef }), place.path);
+  const live = await client.get<Release>(RESOURCES.Release, root.metadata).catch(unlessGone);
+  refuseOtherRoot(root, live, { ...place, branch: flags.branch });
+  await review({ release: root });
+  const login = await loginOf(client, root, flags.gitLogin);
+  requireVersion(await serverVersion(session.transport));
+
+  let plan = written ?? (await nextPlan(change, { record: before, grants: await liveGrants(change) }, place));
+  if (written !== undefined)
+    io.stdout.write(`The settings are those in ${files.folder}. To change them: kubectl convoy upgrade\n`);
+  io.stdout.write(`Convoy ${plan.record.version} on ${session.server}, in namespace ${namespace}\n`);
+  // Under the field manager of the controller, so that a later commit can also remove fields.
+  const asController = { ...options, manager: FIELD_MANAGER, force: options.force || before !== undefined };
+  const isFollowing = before?.git !== undefined && live?.status?.lastSuccessful !== undefined;
+  if (!isFollowing) {
+    await createTeams(change, plan);
+    const rights = `Releases in ${namespace} may write everything`;
+    const { leftOut, unserved } = await bring({ ...change, options: asController }, plan, () =>
+      Promise.resolve(rights),
+    );
+    io.stderr.write(leftOut + textOf(unserved));
+    if (leftOut !== '') plan = inGit(plan, { ...place, lacksSyncWave: true });
+  }
+  await applyObjects(client, login, { ...options, force: true });
+  if (!isFollowing) await startRoot({ ...change, options: asController }, root);
+  if (written === undefined) await files.writePlan(plan);
+  if (writtenRoot === undefined) await files.writeRoot(root);
+  const status = `To see whether the cluster has them: kubectl convoy release status ${root.metadata.name} -n ${namespace}`;
+  io.stdout.write(
+    textOf([
+      '',
+      `Convoy follows ${place.path} in ${place.url}.`,
+      ...(await files.advice('Install Convoy')),
+      status,
+    ]),
+  );
+}
+
+/** A copied folder would otherwise make this cluster follow the folder of another one. */
+function refuseOtherRoot(
+  root: Release,
+  live: Release | undefined,
+  { url, path, branch }: Place & { branch: string | undefined },
+): void {
+  const placeIn = ({ spec }: Release): unknown[] => [
+    spec.source.git?.url,
+    spec.content?.path,
+    branch && spec.source.git?.branch,
+  ];
+  const { name, namespace = '' } = root.metadata;
+  if (!sameJson(placeIn(root), [url, path, branch]))
+    throw new CliProblem(
+      'root.yaml names another repository, branch or folder than this command, so nothing was changed',
+      {
+        hints: [
+          'correct the flags or the file. If you have copied the folder of another cluster, delete its subfolder convoy',
+        ],
+      },
+    );
+  if (live?.status?.lastSuccessful !== undefined && !(isRoot(live) && sameJson(placeIn(live), placeIn(root))))
+    throw new CliProblem(`Release ${name} in ${namespace} follows something else, so nothing was changed`, {
+      hints: [
+        'check --context',
+        'to move the cluster: commit the new source in the root.yaml that it follows now',
+      ],
+    });
+}
+
+/** It prunes nothing until it has applied itself from Git. @throws CliProblem if it cannot read the repository */
+async function startRoot({ call, session: { client }, options }: Change, root: Release): Promise<void> {
+  const spec = {
+    ...root.spec,
+    suspend: false,
+    syncPolicy: { ...root.spec.syncPolicy, prune: { orphaned: false } },
+  };
+  await new Steps(call).run('repository', async () => {
+    await applyThroughWebhook(client, { ...root, spec }, { ...options, force: true });
+    let status: Release['status'];
+    const hasFetched = (object: KubeObject): boolean => {
+      ({ status } = object as Release);
+      const isCurrent = status?.observedGeneration === object.metadata.generation;
+      return isCurrent && (status?.source?.revision ?? status?.lastAttempted?.failure) !== undefined;
+    };
+    await untilObjects(client, [root], hasFetched, options.signal);
+    const { revision } = status?.source ?? {};
+    if (revision !== undefined) return `the controller reads ${revision}`;
+    // It has applied nothing. Without it, the next command gets a new answer.
+    await client.delete(RESOURCES.Release, root.metadata);
+    throw new CliProblem('the controller cannot read the repository', {
+      why: [status?.lastAttempted?.failure?.message ?? ''],
+      hints: [
+        'for a private repository, add --git-login password=TOKEN_FILE',
+        'if the repository is empty, push a first commit',
+      ],
+    });
+  });
+}
+
+/** `upgrade`, and `install` with more rights. The cluster gets the change with its commit. */
+async function rewriteFiles(change: Change, files: GitFiles, place: Place): Promise<void> {
+  const { call, session } = change;
+  const written = await files.readPlan();
+  if (written === undefined)
+    throw new CliProblem(
+      `this installation is kept in Git, and this checkout has no convoy.yaml in ${files.folder}`,
+      {
+        hints: [
+          `run the command in an up-to-date clone of ${place.url}`,
+          'if the file was deleted, repeat the command with --from-git that has made it',
+        ],
+      },
+    );
+  const plan = await nextPlan(change, written, written.record.git ?? place);
+  const { settings, version } = plan.record;
+  if (settings.receivesPushes === true)
+    await new Steps(call).run('pushes', () => ensurePushSecret(session.client, settings.namespace));
+  await files.writePlan(plan);
+  const gone = without(
+    [...written.grants, ...objectsOf(written.parts)],
+    [...plan.grants, ...objectsOf(plan.parts)],
+  );
+  const deletions = gone.map(
+    ({ kind, metadata: { name, namespace } }) =>
+      `  kubectl delete ${kind.toLowerCase()} ${name}${namespace === undefined ? '' : ` -n ${namespace}`}`,
+  );
+  call.io.stdout.write(
+    textOf([
+      `This installation follows Git, so the cluster changes only with a commit. The image is ${settings.image}.`,
+      ...(await files.advice(`Update Convoy ${version}`)),
+      ...(gone.length === 0
+        ? []
+        : ['No commit deletes a part of Convoy. Afterwards, delete what is no longer needed:', ...deletions]),
+    ]),
+  );
+}
+
+async function nextPlan(
+  { call, session, options }: Change,
+  earlier: { record: InstallRecord | undefined; grants: KubeObject[] },
+  place: Place,
+): Promise<Plan> {
+  const { flags } = call;
+  const { record: before } = earlier;
+  refuseDowngrade(before, call);
+  const given = settingsOf(call, before, session.namespace);
+  if (given.isNamespaced)
+    throw usageProblem('an installation for one namespace cannot follow Git', 'uninstall it first');
+  const teams = teamsOf(call, session.namespace, given);
+  const added = merged(grantObjects(flags.grant ?? 'none', teams, given), memberGrants(flags.members, teams));
+  await requireNamespaces(session.client, added, given.namespace);
+  const kept = without(
+    earlier.grants,
+    flags.grant === undefined ? [] : replacedBindings(flags.grant, teams, given),
+  );
+  const grants = merged(kept, [...added, ...grantObjects('cluster-admin', [given.namespace], given)]);
+  const settings = await withPushedImage(call, given, options.signal);
+  const found =
+    before === undefined || before.git !== undefined
+      ? []
+      : await findPrograms(session.client, settings, options);
+  return inGit(
+    planOf(settings, grants, { ...(before && { before }), found, given: flags.controllerArgs }),
+    place,
+  );
+}
+
+function inGit({ parts, grants, record }: Plan, git: Place): Plan {
+  const webhooks = git.lacksSyncWave === true ? parts.webhooks.map(withoutSyncWave) : parts.webhooks;
+  return { parts: { ...parts, webhooks }, grants, record: { ...record, git } };
+}
+
+/** The record of an earlier installation has only their names. */
+async function liveGrants({ session: { client }, before }: Change): Promise<KubeObject[]> {
+  const found = await Promise.all(
+    (before?.grants ?? []).map((one) => client.get(resourceOf(one), one.metadata).catch(unlessGone)),
+  );
+  return found.flatMap((one) =>
+    one === undefined
+      ? []
+      : {
+          ...named(one),
+          ...defined({ rules: one['rules'], roleRef: one['roleRef'], subjects: one['subjects'] }),
+        },
+  );
+}
+
+/** On a new cluster, the rights come before the commit that has the Namespaces. */
+async function createTeams({ session: { client } }: Change, { grants }: Plan): Promise<void> {
+  for (const name of new Set(grants.flatMap(({ metadata }) => metadata.namespace ?? [])))
+    await client
+      .create(NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
+      .catch(unless(isAlreadyExists));
+}
