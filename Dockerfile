@@ -7,9 +7,9 @@ ARG GO_IMAGE=docker.io/library/golang:1.26-bookworm
 ARG NODE_IMAGE=docker.io/library/node:22-bookworm-slim
 
 # Both run on the machine that builds. Nothing for the target is executed, so another architecture needs no emulator.
-FROM --platform=${BUILDPLATFORM:-linux} ${NODE_IMAGE} AS node
+FROM --platform=$BUILDPLATFORM ${NODE_IMAGE} AS node
 
-FROM --platform=${BUILDPLATFORM:-linux} ${GO_IMAGE} AS source
+FROM --platform=$BUILDPLATFORM ${GO_IMAGE} AS source
 COPY --from=node /usr/local/bin /usr/local/bin
 COPY --from=node /usr/local/lib/node_modules /usr/local/lib/node_modules
 WORKDIR /source

@@ -17,6 +17,7 @@ import { describe } from '../../api/object.ts';
 import { printable, wrap } from '../../client/text/text.ts';
 import { NO_METRICS } from '../../engine/health/assessment.ts';
 import { causeIn, Causes, inShort, shortDigests } from './causes.ts';
+import { conditionOf } from '../../engine/status/conditions.ts';
 
 /** For a controller that nobody has seen. */
 const PATIENCE_MS = 15_000;
@@ -210,10 +211,11 @@ async function reportFailure(
   const lines = shortDigests(why).split('\n');
   const news = lines.filter((line) => !told.has(causeIn(line) ?? ''));
   const isTold = news.length < lines.length;
+  const [summary = ''] = (conditionOf(release.status?.conditions, 'Ready')?.message ?? '').split('\n');
   const problem = new CliProblem(
     `the rollout of ${name} in ${namespace} ${why.startsWith('RolledBack:') ? 'was rolled back' : 'failed'}`,
     {
-      why: [...news, ...(isTold ? ['the cause is shown above'] : [])].flatMap((line) =>
+      why: [...news, ...(isTold ? [`${summary} The cause is shown above.`.trim()] : [])].flatMap((line) =>
         io.stderr.isTTY ? line : wrap(line, LOG_WIDTH - '  why: '.length),
       ),
       hints: [

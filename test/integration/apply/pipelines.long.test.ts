@@ -87,7 +87,7 @@ test('Labels and annotations that leave the file are removed, and those of other
   expect((await releases.get()).metadata.labels).toEqual({ ring: 'canary', by: 'hand' });
   await ends(0, apply(sourceOf(release({ name: 'app' }))));
   const { labels, annotations = {} } = (await releases.get()).metadata;
-  expect([labels, annotations]).toEqual([{ by: 'hand' }, {}]);
+  expect([labels, Object.keys(annotations)]).toEqual([{ by: 'hand' }, ['convoy.kumodo.io/command']]);
 });
 
 test('A pin by hand outlasts a rollback and the next input', async () => {

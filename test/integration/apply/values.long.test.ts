@@ -52,7 +52,7 @@ test.for<[string, string[]]>([
       '--reuse-values --reset-values --set a=1',
     ],
   ],
-])('%s reach the chart as with helm, and leave no upload behind', async ([, lines]) => {
+])('%s reach the chart as with helm, and their uploads go with the history', async ([, lines]) => {
   const [chart, folder] = [await chartWith(TEMPLATE), await folderWith(FILES)];
   for (const line of lines) {
     const flags = ['--install', '--wait', ...line.replaceAll('@', `${folder}/`).split(' ')];
@@ -60,6 +60,16 @@ test.for<[string, string[]]>([
     await ends(0, run('apply', 'app', '-f', chart, ...flags));
     expect(await releases.dataOf('of-app'), line).toEqual(await releases.dataOf('of-helm'));
   }
+  await releases.cluster.kubectl(
+    '-n',
+    releases.namespace,
+    'patch',
+    'release/app',
+    '--type=merge',
+    '-p',
+    '{"spec":{"historyLimit":1}}',
+  );
+  await ends(0, run('apply', 'app', '-f', chart, '--set', 'a=2'));
   const left = Object.keys(await objectsIn(releases.cluster, releases.namespace));
   expect(left.filter((name) => name.startsWith('Secret/app-') && /-(source|value)-/.test(name))).toHaveLength(
     1,

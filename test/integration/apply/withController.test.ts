@@ -35,7 +35,8 @@ test('Values mean what they mean in helm, and are replaced by the next ones', as
   await ends(0, run('apply', '-f', chart, '--set', 'tag=2'));
   const after = await objects();
   expect(after['ConfigMap/web']?.['data']).toEqual({ tag: '2', values: '{"gone":1,"map":{"a":1},"tag":2}' });
-  expect(Object.keys(after).filter((name) => name.includes('-source-'))).toHaveLength(1);
+  // The chart, and the values files of the version in the history.
+  expect(Object.keys(after).filter((name) => name.includes('-source-'))).toHaveLength(2);
 });
 
 describe('With a controller', LONG_ONLY, () => {
