@@ -8,6 +8,7 @@ import { entryKey, Inventory } from '../../apply/inventory.ts';
 import { previewRemoval } from '../../apply/previewDeletions.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { firstLine, textOf, warnTo } from '../cli/io.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { removeAbandoned } from '../local/lock.ts';
@@ -21,6 +22,7 @@ import { printable } from '../../client/text/text.ts';
 import { ChangeLines } from '../page/progress.ts';
 import { Driver, type Run } from './drive.ts';
 import { refuseManaged } from './manager.ts';
+import { latestRecord } from '../../source/chart/helmRecords.ts';
 import { findUploads, removeUploads, uploadNames } from './uploads.ts';
 import type { Invocation } from '../cli/command.ts';
 
@@ -59,9 +61,24 @@ export const deleteRelease = (call: Invocation): Promise<number> =>
       // Kubernetes would delete them, too, but later.
       if (uploadNames(release).length > 0) await removeUploads(client, await findUploads(client, release));
       io.stdout.write(`Release ${name} in ${session.namespace} is deleted.\n`);
+      if (deleted.length > 0) await warnOfHelmRecords(call, session, release);
       return 0;
     });
   });
+
+/** A new Release takes its values from them. */
+async function warnOfHelmRecords({ io }: Invocation, { client }: Session, release: Release): Promise<void> {
+  const { metadata, spec, status } = release;
+  if (status?.chart === undefined || spec.clusterRef !== undefined) return;
+  const name = spec.content?.helm?.releaseName ?? metadata.name;
+  const namespace = spec.targetNamespace ?? metadata.namespace ?? '';
+  const record = await latestRecord(client, { name, namespace }).catch(unless(isForbidden));
+  if (record === undefined) return;
+  io.stderr.write(
+    `Warning: Helm still has records of ${name}, so a new install would start from their values. Remove them:\n` +
+      `  kubectl -n ${namespace} delete ${record.resource} -l owner=helm,name=${name}\n`,
+  );
+}
 
 async function removalOf({ io }: Invocation, session: Session, release: Release): Promise<Removal> {
   const entries = await readInventory(session, release);
