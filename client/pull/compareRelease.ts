@@ -12,6 +12,8 @@ import type { Surroundings } from './surroundings.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { changedCiphertext, encryptedAmong, mayBeFromStandIn } from './ciphertext.ts';
+import { emptyRender, isEmptySoFar } from '../../engine/render/empty.ts';
+import { sameJson } from '../../engine/objects/value.ts';
 
 /** How the declaration of an object of Convoy differs. */
 export interface DeclarationChange {
@@ -100,6 +102,17 @@ export async function compareRelease(
     const note = `the base cannot be rendered, so its objects are not known: ${before.message}`;
     return { change: { ...change, notes: [...(after?.notes ?? []), note] }, after };
   }
+  const isEmptied =
+    (before?.objects.length ?? 0) > 0 && after?.objects.length === 0 && after.leftOut.length === 0;
+  if (isEmptied && head !== undefined && isEmptySoFar(head.release))
+    return { change: { ...change, error: emptyRender([]).message } };
+  if (
+    before !== undefined &&
+    after?.leftOut.some((one) => !before.leftOut.some((other) => sameJson(one, other))) === true
+  )
+    notes.push(
+      'objects of Argo CD or Flux change, but spec.content.leaveOut ignores them: edit their Releases instead',
+    );
   const { rest, ...removal } = removed(before, after, head?.release);
   return {
     change: { ...change, notes: [...(after?.notes ?? []), ...notes, ...removal.notes] },

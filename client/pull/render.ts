@@ -1,4 +1,3 @@
-import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Content, Release, ReleaseStatus, Source } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
@@ -19,6 +18,7 @@ import { steadyObjects } from './random.ts';
 import type { Surroundings } from './surroundings.ts';
 import { readWithSubmodules } from './submodules.ts';
 import { encryptedAmong, hasNameless, withoutCiphertext } from './ciphertext.ts';
+import { mayBeEmpty } from '../../engine/render/empty.ts';
 
 /** The files that a Release reads from Git; undefined for a source of another kind. */
 export interface GitFiles {
@@ -31,6 +31,7 @@ export interface Rendered {
   objects: KubeObject[];
   /** What is not known without a cluster. */
   notes: string[];
+  leftOut: KubeObject[];
 }
 
 const read = new WeakMap<Release, Partial<Record<Side, Promise<GitFiles | Error>>>>();
@@ -68,7 +69,8 @@ async function readGitFiles({ spec }: Release, side: Side, { checkout }: Surroun
   return { own, values };
 }
 
-async function ownFiles(tree: SourceTree, reads: Reads & { content: Content }): Promise<SourceFile[]> {
+/** @throws SourceError, RenderError */
+export async function ownFiles(tree: SourceTree, reads: Reads & { content: Content }): Promise<SourceFile[]> {
   try {
     return await filesRead(tree, reads);
   } catch (error) {
@@ -76,7 +78,7 @@ async function ownFiles(tree: SourceTree, reads: Reads & { content: Content }): 
     const type = content.type === 'auto' ? typeAt(tree, content.path ?? '.') : content.type;
     if (!(error instanceof SourceError) || error instanceof SubmoduleError || type !== 'kustomize')
       throw error;
-    // Only the slower steps of a render know what transformers and charts of a kustomization read.
+    // Only the slower steps of a render know what the plugins of a kustomization read.
     const { Stage } = await import('../../source/kustomize/stage.ts');
     const { ownPaths } = await Stage.of(tree, { content, bases: [], prepare: (file) => file });
     return await tree.readWithPointers([...ownPaths]);
@@ -93,7 +95,7 @@ const INSTALLED: ReleaseStatus = {
 export async function renderAlone(
   given: Release,
   files: GitFiles,
-  { logins, isUpgrade = false }: Surroundings & { isUpgrade?: boolean },
+  { logins, isUpgrade = false }: Pick<Surroundings, 'logins'> & { isUpgrade?: boolean },
 ): Promise<Rendered> {
   const { runPipeline } = await import('../render/pipeline.ts');
   const { source, content: { decryption, ...content } = {} } = given.spec;
@@ -119,11 +121,10 @@ export async function renderAlone(
   const parts = { ...fetched.parts, ...(values && { values: { files: values, archives: [] } }) };
   const options = {
     targetNamespace: spec.targetNamespace ?? given.metadata.namespace ?? '',
-    allowEmpty:
-      given.metadata.annotations?.[ALLOW_EMPTY] === 'true' || hasNameless(encryptedAmong(files.own ?? [])),
+    allowEmpty: mayBeEmpty(given) || hasNameless(encryptedAmong(files.own ?? [])),
     guessed: new Set<string>(),
   };
-  const objectsOf = ({ texts }: { texts: TextFile[] }): KubeObject[] =>
+  const objectsOf = ({ texts }: { texts: TextFile[] }): Omit<Rendered, 'notes'> =>
     renderWithoutCluster(
       texts,
       withStandIns(
@@ -131,12 +132,12 @@ export async function renderAlone(
         texts.map(({ text }) => text),
       ),
       options,
-    ).objects;
+    );
   const input = { ...fetched, parts, variables: inlineVariablesOf(release) };
   const first = await runPipeline(release, input, {});
   const second = 'output' in first.occasion ? await runPipeline(release, input, {}) : undefined;
-  const whole = objectsOf(first);
-  const objects = second === undefined ? whole : steadyObjects(whole, objectsOf(second));
+  const { objects: whole, leftOut } = objectsOf(first);
+  const objects = second === undefined ? whole : steadyObjects(whole, objectsOf(second).objects);
   const missing = first.missingTypes.filter((type) => !isBuiltInGroup(type.split('/')[0] ?? ''));
   const notes = Object.entries({
     'valuesFrom is in the cluster, and counts as empty': helm.valuesFrom,
@@ -150,6 +151,7 @@ export async function renderAlone(
   });
   return {
     objects,
+    leftOut,
     notes: [...first.notes, ...notes.flatMap(([note, cause]) => (cause === undefined ? [] : note))],
   };
 }

@@ -27,7 +27,7 @@ import { CliProblem } from '../base/problem.ts';
 import { missingRight, rightText } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 import { type ChartTexts, type Content, manifestsFor } from './manifests.ts';
-import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { seesCluster } from '../../engine/source/contentType.ts';
 import { fetchContent } from './fetchContent.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
 import { decryptedTexts, ownKeys, isAboutOwnKeys } from './ownKeys.ts';
@@ -96,9 +96,8 @@ export async function renderRelease(
     explained(release, fetchValues(session.client, release, seen)),
     discovery.all(),
   ]);
-  const hasChart = contents.some((content) => contentTypeOf(content.release.spec) === 'helm');
   const cluster =
-    hasChart && target !== undefined
+    contents.some((content) => seesCluster(content.release.spec)) && target !== undefined
       ? { client: target.client, discovery, served, version: await serverVersion(target.transport) }
       : undefined;
   const secrets = [...secretValues(variables), ...values.hidden];

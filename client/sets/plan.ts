@@ -86,8 +86,17 @@ const refuse = (): Promise<never> =>
 /** The Releases of a set without a cluster; their sources are not pinned. @throws CliProblem */
 export async function expandOffline(set: ReleaseSet, clusters: readonly Cluster[]): Promise<Release[]> {
   const offline = { client: new KubeClient({ request: refuse } as unknown as Transport), kubectlFlags: [] };
+  return await expandWith(offline, set, clusters);
+}
+
+/** The Releases of a set for these Clusters; their sources are not pinned. @throws CliProblem */
+export async function expandWith(
+  session: Pick<Session, 'client' | 'kubectlFlags'>,
+  set: ReleaseSet,
+  clusters: readonly Cluster[],
+): Promise<Release[]> {
   const { generated } = await withReader(
-    offline,
+    session,
     set,
     () => Promise.resolve(clusters),
     (reader) => generate(set, reader),

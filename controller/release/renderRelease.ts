@@ -5,7 +5,7 @@ import type { TargetCluster } from '../../apply/cluster.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 import { asType, type KnownType } from '../../engine/source/contentType.ts';
 import { baseText } from '../../engine/source/remoteBase.ts';
-import { Halt } from '../base/halt.ts';
+import { Halt, renderFailed } from '../base/halt.ts';
 import { haltOf } from '../base/haltOf.ts';
 import { isLight } from '../render/rendered.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
@@ -16,6 +16,7 @@ import { judgePods, workloadsOf } from './health/probation.ts';
 import { loadPinned, planRender, type WantedRender } from './rendering/render.ts';
 import { refusePinAsInstall, renderForTarget } from './rendering/install.ts';
 import { readSource } from './rendering/source.ts';
+import { emptyRender, isEmptySoFar } from '../../engine/render/empty.ts';
 
 /** Maximum number of objects or fields that a message names. */
 const NAMED = 10;
@@ -69,6 +70,14 @@ export async function renderRelease(given: ReleaseRun, request: SyncRequest | un
     warnOfRender(run, rendered, plan);
 
     const store = new InventoryStore(services.home.client, release, services.inventories);
+    const inventory = await store.read();
+    if (
+      pin === undefined &&
+      isEmptySoFar(run.release) &&
+      inventory.entries.length > 0 &&
+      objectsOfPlan(plan).length === 0
+    )
+      throw renderFailed(emptyRender([]).message);
     const purpose = pin === undefined ? 'Sync' : 'Pin';
     const judged = await judgePods(run, {
       purpose,
@@ -77,7 +86,7 @@ export async function renderRelease(given: ReleaseRun, request: SyncRequest | un
       revision,
       inputs: pin === undefined ? (found.inputs ?? {}) : undefined,
       store,
-      inventory: await store.read(),
+      inventory,
     });
     return { ...judged, found: { ...found, hasPods: workloadsOf(plan).length > 0 }, outage };
   } catch (error) {

@@ -1,12 +1,11 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { isMap, mapTexts } from '../objects/value.ts';
-import { APPLICATIONS, argoContent } from './argoSource.ts';
+import { APPLICATIONS, argoContent, partName, partsOf } from './argoSource.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
   deleteStep,
   patchStep,
   releaseWith,
-  withoutRelease,
   type Foreign,
   type Imported,
   type Step,
@@ -18,15 +17,29 @@ const SKIP = 'argocd.argoproj.io/skip-reconcile';
 /** Without the annotation, which a set removes, Argo CD adds the finalizers of delete hooks again. */
 export const WITHOUT_FINALIZERS = { metadata: { annotations: { [SKIP]: 'true' }, finalizers: null } };
 
+/** One Release for each source of objects. */
+export function importApplication(from: Foreign, around: Surroundings): Imported[] {
+  return whole(partsOf(from.object['spec']).map((part) => importSource(from, around, part)));
+}
+
+/** The handover deletes the application, so none of its Releases is ready while one is missing. */
+export function whole(parts: Imported[]): Imported[] {
+  const made = parts.filter((one) => (one.release ?? one.made) !== undefined);
+  const why = 'another source of it is not imported: make a Release of that before the handover';
+  if (made.length < parts.length)
+    for (const { findings } of made) findings.push({ field: 'its sources', fate: 'edit', why });
+  return parts;
+}
+
 /** The Release is in the namespace of the destination: deleting that of Argo CD must not delete the applications. */
-export function importApplication(from: Foreign, around: Surroundings): Imported {
+export function importSource(from: Foreign, around: Surroundings, part: number): Imported {
   const findings: Finding[] = [];
   const { metadata } = from.object;
   const spec = Fields.of(from.object['spec'], 'spec', findings);
   const destination = spec.at('destination');
   const namespace = destination.text('namespace');
   const home = namespace ?? metadata.namespace ?? '';
-  const rendered = argoContent(spec, { from, around, namespace: home });
+  const rendered = argoContent(spec, { from, around, namespace: home, part });
   if (rendered === undefined) return { from, release: undefined, findings, steps: {} };
   const { source, content, prepare = [], standIns = [] } = rendered;
   const policy = spec.at('syncPolicy');
@@ -57,7 +70,7 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
   const history = spec.text('revisionHistoryLimit');
   const release = releaseWith(
     {
-      name: metadata.name,
+      name: partName(metadata.name, part),
       namespace: home,
       annotations: automated.flag('allowEmpty') === true ? { [ALLOW_EMPTY]: 'true' } : undefined,
     },
@@ -80,12 +93,6 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
       },
     },
   );
-  if (metadata.annotations?.['argocd.argoproj.io/sync-wave'] !== undefined)
-    findings.push({
-      field: 'metadata.annotations',
-      fate: 'differs',
-      why: 'the sync-wave among Applications is not kept: use syncPolicy.dependsOn',
-    });
   if (Object.keys(metadata.annotations ?? {}).some((name) => name.startsWith('argocd-image-updater.')))
     findings.push({
       field: 'metadata.annotations',
@@ -201,8 +208,8 @@ const MAX_ELEMENTS = 2000;
 const MAX_SHARED_FINDINGS = 20;
 const PLACEHOLDER = /\{\{([^{}]*)\}\}|\{\{/g;
 
-/** One Release for each element of a list generator. */
-export function importApplicationSet(from: Foreign, around: Surroundings): Imported[] {
+/** The Releases for each element of a list generator; undefined if a placeholder is more than a name. */
+export function importApplicationSet(from: Foreign, around: Surroundings): Imported[] | undefined {
   const findings: Finding[] = [];
   const spec = Fields.of(from.object['spec'], 'spec', findings);
   const generators = spec.list('generators');
@@ -221,13 +228,12 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
   // What needs an edit comes first, so that it is among those that are repeated.
   findings.sort((a, b) => Number(b.fate === 'edit') - Number(a.fate === 'edit'));
   const { namespace = '', name } = from.object.metadata;
-  return elements.map((element) => {
-    const unknown = new Set<string>();
-    const made = filled(template, element, unknown) as Record<string, unknown>;
-    if (unknown.size > 0) {
-      const why = `only plain names are filled in, not ${[...unknown].join(', ')}: ${RECIPE}`;
-      return withoutRelease(from, why, 'spec.template');
-    }
+  const unknown = new Set<string>();
+  const applications = elements.map(
+    (element) => filled(template, element, unknown) as Record<string, unknown>,
+  );
+  if (unknown.size > 0) return undefined;
+  return applications.flatMap((made) => {
     const own: Finding[] = [];
     const metadata = {
       ...(!keeps && { finalizers: ['resources-finalizer.argocd.argoproj.io'] }),
@@ -236,11 +242,14 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
       namespace,
       ownerReferences: [{ apiVersion: from.object.apiVersion, kind: 'ApplicationSet', name, uid: '' }],
     };
-    const one = importApplication(
+    const parts = importApplication(
       { ...from, object: { ...made, apiVersion: from.object.apiVersion, kind: 'Application', metadata } },
       around,
     );
-    return { ...one, findings: [...findings.slice(0, MAX_SHARED_FINDINGS), ...own, ...one.findings] };
+    return parts.map((one) => ({
+      ...one,
+      findings: [...findings.slice(0, MAX_SHARED_FINDINGS), ...own, ...one.findings],
+    }));
   });
 }
 

@@ -28,30 +28,61 @@ interface Application {
   around: Surroundings;
   /** That of its destination. */
   namespace: string;
+  /** Which of its sources of objects is meant. */
+  part: number;
 }
 
 type Rendered = { source: Source; content: object } & Partial<Pick<SplitValues, 'prepare' | 'standIns'>>;
 
+const MAX_SOURCES = 50;
+export const NO_PLUGINS = 'Convoy runs no plugins: render the manifests in your pipeline, and push them';
+
+function sourcesIn(spec: Fields): { all: Fields[]; ofObjects: Fields[] } {
+  const all = spec.has('sources') ? spec.list('sources') : [spec.at('source')];
+  return {
+    all,
+    ofObjects: all.filter((one) => (one.text('path') ?? one.text('chart')) !== undefined || !one.has('ref')),
+  };
+}
+
+/** Each source of objects becomes a Release. @returns their numbers, from 0 */
+export function partsOf(spec: unknown): number[] {
+  const { ofObjects } = sourcesIn(Fields.of(spec, '', []));
+  return ofObjects.length === 0 || ofObjects.length > MAX_SOURCES ? [0] : [...ofObjects.keys()];
+}
+
+export function partName(name: string, part: number): string {
+  return part === 0 ? name : `${name}-source${part + 1}`;
+}
+
+/** What Argo CD has found in a source, if the Application is from the cluster. */
+export function foundType({ object }: Foreign, index = 0): string | undefined {
+  const status = Fields.of(object['status'], 'status', []);
+  return status.texts('sourceTypes')[index] ?? status.text('sourceType');
+}
+
 /** `spec.source` and `spec.content` for an Application; undefined if it has no source that a Release can have. */
 export function argoContent(spec: Fields, application: Application): Rendered | undefined {
-  const all = spec.has('sources') ? spec.list('sources') : [spec.at('source')];
-  const [main, ...others] = all.filter(
-    (one) => (one.text('path') ?? one.text('chart')) !== undefined || !one.has('ref'),
-  );
+  const { all, ofObjects } = sourcesIn(spec);
+  const main = ofObjects[application.part];
+  for (const other of ofObjects) if (other !== main) other.skip();
+  if (ofObjects.length > 1)
+    spec.report(
+      'differs',
+      'sources',
+      `each of its ${ofObjects.length} sources of objects becomes a Release, with its own waves and hooks`,
+    );
   if (spec.has('sourceHydrator'))
     spec.note(
       'edit',
       'sourceHydrator',
       'Convoy writes no manifests to Git: make a Release of the dry source',
     );
-  else if (others.length > 0)
-    spec.note('edit', 'sources', 'a Release has one source, and one for values: make a Release of each');
-  else if (main?.has('plugin') === true)
-    main.note(
-      'edit',
-      'plugin',
-      'Convoy runs no plugins: render the manifests in your pipeline, and push them',
-    );
+  else if (ofObjects.length > MAX_SOURCES)
+    spec.note('edit', 'sources', `it has more than ${MAX_SOURCES}: split it`);
+  else if (main?.has('plugin') === true) main.note('edit', 'plugin', NO_PLUGINS);
+  else if (main !== undefined && foundType(application.from, all.indexOf(main)) === 'Plugin')
+    main.report('edit', '', `Argo CD has discovered a plugin for it. ${NO_PLUGINS}`);
   else if (main?.has('repoURL') !== true) spec.report('edit', 'source', 'it has no repoURL');
   else return contentOf(main, all, { ...application, project: spec.text('project') ?? '' });
   return undefined;
@@ -64,7 +95,11 @@ function contentOf(
 ): Rendered {
   const { from, around, namespace, project } = application;
   const path = pathOf(main.text('path'));
-  const type = typeOf(main, from, around.typeAt(from, path ?? '.', main.text('repoURL') ?? ''));
+  const type = typeOf(
+    main,
+    SOURCE_TYPES.get(foundType(from, all.indexOf(main))) ??
+      around.typeAt(from, path ?? '.', main.text('repoURL') ?? ''),
+  );
   const expand = variablesOf({ name: from.object.metadata.name, namespace, project }, main);
   for (const one of all) one.note('same', ['name', 'ref'], 'it only names the source');
   if (type !== 'yaml') main.note('same', 'directory', 'it is only for plain files');
@@ -75,8 +110,9 @@ function contentOf(
     ...(type === 'yaml' && filesOf(main.at('directory'))),
     ...(type === 'kustomize' && { kustomize: kustomizeOf(main.at('kustomize'), expand) }),
     // If the folder turns out to have no kustomization, Argo CD has not read its subfolders.
-    ...(type === 'kustomize' && main.has('directory') && { exclude: ['*/*'] }),
+    ...((type === 'auto' || (type === 'kustomize' && main.has('directory'))) && { exclude: ['*/*'] }),
     overrideFiles: type === 'yaml' || isSet(main.peek('chart')) ? undefined : overrideFilesOf(from),
+    ...(type === 'auto' && application.part > 0 && { helm: { releaseName: from.object.metadata.name } }),
     ...{ compatibility: ['ArgoCD'], leaveOut: ['ArgoCD'] },
   };
   return { source: sourceOf(main), content, ...needs };
@@ -95,22 +131,15 @@ function isSet(value: unknown): boolean {
   return isMap(value) ? Object.values(value).some(isSet) : Boolean(value);
 }
 
-function typeOf(source: Fields, { object }: Foreign, found: ContentType | undefined): ContentType {
+function typeOf(source: Fields, found: ContentType | undefined): ContentType | 'auto' {
   if (isSet(source.peek('chart')) || isSet(source.peek('helm'))) return 'helm';
   if (isSet(source.peek('kustomize'))) return 'kustomize';
   if (isSet(source.peek('directory'))) return 'yaml';
   const named = source.has('helm') ? 'helm' : source.has('kustomize') ? 'kustomize' : undefined;
-  const known =
-    SOURCE_TYPES.get(Fields.of(object['status'], 'status', []).text('sourceType')) ?? found ?? named;
+  const known = found ?? named;
   for (const tool of ['helm', 'kustomize'].filter((one) => one !== known))
     source.note('same', tool, 'it sets nothing');
-  if (known === undefined)
-    source.report(
-      'differs',
-      'path',
-      'the folder is not at hand, so it is taken for a kustomization: for a chart, set content.type: helm; for plain files, remove the type',
-    );
-  return known ?? 'kustomize';
+  return known ?? 'auto';
 }
 
 export const RANGE = /[*<>=~^|]|^v?[0-9]+([.][0-9]+)?([.]x)+(-(0|alpha|beta|rc)[0-9.]*)?($|[ ,])/;
@@ -173,11 +202,7 @@ function filesOf(directory: Fields): object {
 
 function kustomizeOf(settings: Fields, expand: Expand): object {
   settings.note('same', ['forceCommonLabels', 'forceCommonAnnotations'], 'those of the Release always win');
-  settings.note(
-    'same',
-    ['kubeVersion', 'apiVersions'],
-    'it is for charts in a kustomization, which are reported',
-  );
+  settings.note('differs', ['kubeVersion', 'apiVersions'], 'its charts see what the cluster has');
   settings.note('differs', 'version', 'Convoy has one version of kustomize');
   const expanded = (field: string, isExpanded = true): Record<string, string> | undefined => {
     const map = settings.textMap(field);
@@ -203,7 +228,7 @@ function kustomizeOf(settings: Fields, expand: Expand): object {
 function helmOf(
   source: Fields,
   all: readonly Fields[],
-  { from, around, namespace, expand }: Application & { expand: Expand },
+  { from, around, namespace, expand, part }: Application & { expand: Expand },
 ): { helm: object } & Pick<SplitValues, 'prepare' | 'standIns'> {
   const helm = source.at('helm');
   const { values, valuesFrom, ...needs } = splitValues(valuesOf(helm), {
@@ -211,7 +236,11 @@ function helmOf(
     resource: APPLICATIONS,
     holder: helm,
     field: helm.has('valuesObject') ? 'valuesObject' : 'values',
-    ...{ name: from.object.metadata.name, namespace, showsSecrets: around.showsSecrets === true },
+    ...{
+      name: partName(from.object.metadata.name, part),
+      namespace,
+      showsSecrets: around.showsSecrets === true,
+    },
     isTemplate: around.isTemplate === true,
   });
   const parameters = helm.list('parameters').map((one) => ({
@@ -236,7 +265,7 @@ function helmOf(
   return {
     ...needs,
     helm: {
-      releaseName: helm.text('releaseName'),
+      releaseName: helm.text('releaseName') ?? (part > 0 ? from.object.metadata.name : undefined),
       ...valuesFilesOf(source, all, expand),
       ...{ valuesFrom, values },
       set: parameters.flatMap(({ isText, text }) => (isText ? [] : text)),

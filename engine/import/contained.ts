@@ -55,7 +55,7 @@ export function withContained(all: readonly Imported[], input: readonly Foreign[
     const { object, contains } = one.from;
     const tool = toolOf(object);
     const keys = inventoryOf(object)?.filter((key) => isKindOf(tool, key)) ?? contains ?? [];
-    if (one.release === undefined || keys.length === 0) return [one];
+    if ((one.release ?? one.made) === undefined || keys.length === 0) return [one];
     const missing = keys.filter((key) => {
       const namesakes = seen.get(`${key.kind}/${key.name}`) ?? [];
       const isSeen = namesakes.some(

@@ -1,8 +1,7 @@
 import { groupOf, type KubeObject } from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
-import { withoutHash } from '../render/otherTools.ts';
 import { Fields } from './fields.ts';
-import type { Imported } from './imported.ts';
+import { generatedAmong, withStableNames } from './generatedNames.ts';
+import type { Foreign, Imported, Made } from './imported.ts';
 
 // What an object of Flux gets from the Kustomization that applies it (docs/guides/from-flux.md, "Order").
 
@@ -12,14 +11,13 @@ export const PARENT = {
   namespace: 'kustomize.toolkit.fluxcd.io/namespace',
 } as const;
 
-type Made = Imported & { release: Release };
-
 function idOf(kind: string, namespace = '', name = ''): string {
   return `${kind}/${namespace}/${name}`;
 }
 
 /** Gives the Releases the order, the suspension and the generated names that they had through their parents. Modifies them. */
-export function relate(all: readonly Imported[]): void {
+export function relate(all: readonly Imported[], input: readonly Foreign[]): void {
+  const generated = generatedAmong(input);
   const family = new Family(all.filter(({ from }) => groupOf(from.object.apiVersion).endsWith('.fluxcd.io')));
   const made = family.members.filter((one): one is Made => one.release !== undefined);
   for (const one of made) holdBack(one, family.ancestorsOf(one));
@@ -28,7 +26,8 @@ export function relate(all: readonly Imported[]): void {
   for (const one of made) order.begin(one, family);
   for (const one of made) {
     const [parent] = family.ancestorsOf(one);
-    if (withStableNames(one, parent) && parent !== undefined) order.add(one, parent, 'waitForApplied');
+    if (withStableNames(one, parent, generated) && parent !== undefined)
+      order.add(one, parent, 'waitForApplied');
     const awaited = [one, ...family.ancestorsOf(one)].flatMap((its) => family.dependenciesOf(its));
     for (const other of family.readinessOf(awaited)) order.add(one, other);
     for (const ancestor of family.ancestorsOf(one)) order.addAbsentOf(one, ancestor);
@@ -182,29 +181,4 @@ function holdBack({ from: { object }, release, findings }: Made, ancestors: read
     fate: 'differs',
     why: `${cause}, so Flux does not apply this file, and the Release is suspended: if it runs, import it from the cluster`,
   });
-}
-
-/** The hash in a generated name changes with the content. @returns whether the Release reads such an object of its parent */
-function withStableNames(one: Made, parent: Imported | undefined): boolean {
-  const { content } = one.release.spec;
-  const references = [...(content?.helm?.valuesFrom ?? []), ...(content?.variablesFrom ?? [])];
-  const generated = references.filter(({ name = '' }: { name?: string }) => withoutHash(name) !== undefined);
-  const maker = parent?.release?.spec.content;
-  for (const reference of generated) {
-    const name = withoutHash(reference.name) ?? '';
-    if (maker === undefined) {
-      const why =
-        'its name has the hash of a generator, which changes with its content: import it together with the Kustomization that makes it';
-      one.findings.push({ field: `${reference.kind} ${reference.name}`, fate: 'edit', why });
-      continue;
-    }
-    const { namespace = '' } = one.release.metadata;
-    one.standIns = [
-      ...(one.standIns ?? []),
-      { kind: reference.kind, name, copyOf: { namespace, name: reference.name } },
-    ];
-    maker.stableNames = [...new Set([...(maker.stableNames ?? []), name])];
-    reference.name = name;
-  }
-  return generated.length > 0 && maker !== undefined;
 }

@@ -5,9 +5,10 @@ import { isMap, isRawNumber } from '../objects/value.ts';
  * - `same`: Convoy behaves like that anyway
  * - `note`: the Release works as before, in a way that the user should know
  * - `differs`: the Release works, but not quite as before
+ * - `unchecked`: the Release could not be rendered here, so it may be wrong
  * - `edit`: the Release is wrong or missing until somebody edits it
  */
-export type Fate = 'same' | 'note' | 'differs' | 'edit';
+export type Fate = 'same' | 'note' | 'differs' | 'unchecked' | 'edit';
 
 export interface Finding {
   field: string;
@@ -84,6 +85,11 @@ export class Fields {
   take(name: string): unknown {
     this.#ledger.read.add(`${this.path}.${name}`);
     return this.#map[name] ?? undefined;
+  }
+
+  /** Leaves the whole map to somebody else. */
+  skip(): void {
+    this.#ledger.read.add(this.path);
   }
 
   /** Undefined if it is empty. */

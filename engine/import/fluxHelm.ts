@@ -78,7 +78,9 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
     },
   );
   drift.note(drift.text('mode') === 'enabled' ? 'same' : 'differs', 'mode', 'Convoy always corrects drift');
-  upgrade.note(upgrade.text('crds') === 'CreateReplace' ? 'same' : 'differs', 'crds', 'Convoy updates CRDs');
+  const isAlike =
+    upgrade.text('crds') === 'CreateReplace' || release.spec.content?.helm?.includeCRDs === false;
+  upgrade.note(isAlike ? 'same' : 'differs', 'crds', 'Convoy updates CRDs');
   for (const field of ['values', 'postRenderers', 'commonMetadata'])
     findings.push(...driftExemptionIn(`spec.${field}`, spec.peek(field)));
   noteTheRest(spec);

@@ -10,6 +10,8 @@ import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
 import { withoutRelease, type Foreign, type Imported, type Surroundings } from './imported.ts';
 import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
+import { addSshLogins } from './sshLogins.ts';
+import { firstLines } from '../../api/text.ts';
 
 const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings) => Imported | Imported[]>> =
   {
@@ -22,20 +24,20 @@ const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings)
 function importMember(from: Foreign, around: Surroundings): Imported[] {
   const set = around.all.find((one) => isMadeBy(from, one));
   if (set !== undefined && around.prefersSets === true) return [];
-  const imported = importApplication(from, around);
+  const findings: Finding[] = [];
   if (set !== undefined && !hasOnlyLists(set))
-    imported.findings.push({
+    findings.push({
       field: 'metadata.ownerReferences',
       fate: 'differs',
       why: `the handover deletes the ApplicationSet ${set.object.metadata.name}, and takes only those of its Applications that are in the input: add --sets to keep generating them`,
     });
   if (set !== undefined && textAt(set.object, '/spec/strategy/type') === 'RollingSync')
-    imported.findings.push({
+    findings.push({
       field: 'metadata.ownerReferences',
       fate: 'differs',
       why: `the strategy RollingSync of the ApplicationSet ${set.object.metadata.name} syncs it, and nothing will after the handover: add --sets to keep its steps`,
     });
-  return [imported];
+  return importApplication(from, around).map((one) => ({ ...one, findings: [...one.findings, ...findings] }));
 }
 
 function hasOnlyLists({ object }: Foreign): boolean {
@@ -52,13 +54,16 @@ function importSet(from: Foreign, around: Surroundings): Imported[] {
   );
   if (around.prefersSets === true || (!isList && given.size === 0)) return importAsSets(from, around);
   const expanded = isList ? importApplicationSet(from, around) : [];
-  if (given.size === 0) return expanded;
-  return expanded.filter(
+  if (given.size === 0) return expanded ?? importAsSets(from, around);
+  return (expanded ?? []).filter(
     ({ from: { object } }) => object !== from.object && !given.has(object.metadata.name),
   );
 }
 
-function isMadeBy({ object }: Foreign, { object: { kind, metadata } }: Foreign): boolean {
+export function isMadeBy(
+  { object }: Pick<Foreign, 'object'>,
+  { object: { kind, metadata } }: Foreign,
+): boolean {
   if (kind !== 'ApplicationSet') return false;
   const owners = Fields.of(object.metadata, '', []).list('ownerReferences');
   return (
@@ -81,7 +86,8 @@ export function importAll(around: Surroundings): Imported[] {
       ? withoutRelease(one.from, IS_TOOL)
       : withoutSecrets(one, around.showsSecrets === true);
   });
-  relate(all);
+  relate(all, around.all);
+  for (const one of all) addSshLogins(one, around.all);
   const idOf = ({
     from: { object },
     made,
@@ -118,7 +124,8 @@ function withDoubts(one: Imported, namesakes: readonly Imported[]): Imported {
   const { from, findings } = one;
   const other = namesakes.find(
     (namesake) =>
-      namesake !== one && (namesake.release !== undefined || namesake.from.object.kind === from.object.kind),
+      namesake.from !== from &&
+      (namesake.release !== undefined || namesake.from.object.kind === from.object.kind),
   );
   const advice = 'import the objects from the cluster, or the folder of one cluster';
   const doubts: string[] = [];
@@ -129,11 +136,26 @@ function withDoubts(one: Imported, namesakes: readonly Imported[]): Imported {
   if (from.file !== '' && from.object.metadata.uid === undefined && hasVariable(one))
     doubts.push(`it has variables whose values are not known here: ${advice} with --variables`);
   const edits = doubts.map((why): Finding => ({ field: 'the object', fate: 'edit', why }));
-  return { ...one, findings: [...findings, ...(from.findings ?? []), ...edits] };
+  return { ...one, findings: [...findings, ...(from.findings ?? []), ...frozenIn(from), ...edits] };
+}
+
+function frozenIn({ filled = [] }: Foreign): Finding[] {
+  const why = `these variables are written into the Release, so a change of their ConfigMap no longer reaches it: ${firstLines(filled, 10).join(', ')}`;
+  return filled.length === 0 ? [] : [{ field: 'the object', fate: 'differs', why }];
 }
 
 function hasVariable({ from: { object, unknownVariables }, release, steps }: Imported): boolean {
-  const text = JSON.stringify([release, steps.prepare]).toLowerCase();
+  const { kustomize, ...content } = release?.spec.content ?? {};
+  // The Release replaces its own variables after the build, so also those of its patches.
+  const settings = JSON.stringify(kustomize ?? {}).replaceAll(/\$\{#?(\w+)/g, (found, name: string) =>
+    Object.hasOwn(content.variables ?? {}, name) ? '' : found,
+  );
+  const text = JSON.stringify([
+    release?.metadata,
+    { ...release?.spec, content },
+    settings,
+    steps.prepare,
+  ]).toLowerCase();
   if (unknownVariables !== undefined)
     return [...text.matchAll(/\$\{#?(\w+)/g)].some(([, used]) =>
       [...unknownVariables].some((name) => name.toLowerCase() === used),

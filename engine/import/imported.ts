@@ -17,6 +17,10 @@ export interface Foreign {
   findings?: Finding[];
   /** Set if its parent was built: the variables that are left in it. */
   unknownVariables?: ReadonlySet<string>;
+  /** The variables of ConfigMaps that the build of its parent has put into it. */
+  filled?: readonly string[] | undefined;
+  /** It is from the render of another application. */
+  isRendered?: boolean;
   /** The values of secret variables, which may have been put into it. */
   secretTexts?: readonly string[];
   /** Its namespace is written in it, and not inferred. */
@@ -59,11 +63,15 @@ export interface Imported {
   release: Release | undefined;
   /** A ReleaseSet or a Cluster in place of a Release. */
   made?: KubeObject;
+  /** For a set: which source of objects it has, from 0. */
+  part?: number;
   findings: Finding[];
   /** The commands of the handover, by phase. */
   steps: Partial<Record<'prepare' | 'stop' | 'remove' | 'finish', Step[]>>;
   standIns?: StandIn[];
 }
+
+export type Made = Imported & { release: Release };
 
 /** An application that cannot become a Release, because of one field or as a whole. */
 export function withoutRelease(from: Foreign, why: string, field = 'the object'): Imported {

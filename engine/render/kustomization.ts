@@ -49,6 +49,7 @@ const HOLDERS: Readonly<Record<string, readonly string[]>> = {
   patchesjson6902: ['path'],
   replacements: ['path'],
   openapi: ['path'],
+  helmcharts: ['valuesfile', 'additionalvaluesfiles'],
   configmapgenerator: ['files', 'envs', 'env'],
   secretgenerator: ['files', 'envs', 'env'],
 };

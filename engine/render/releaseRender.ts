@@ -1,4 +1,4 @@
-import { ALLOW_EMPTY, MANAGED_BY, MANAGED_BY_LABEL } from '../../api/annotations.ts';
+import { MANAGED_BY, MANAGED_BY_LABEL } from '../../api/annotations.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { describe, groupOf, keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
@@ -22,6 +22,7 @@ import { rulesOf } from './render.ts';
 import { parseJson } from '../yaml/json.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
 import { chartPhasesOf } from '../plan/annotations.ts';
+import { mayBeEmpty } from './empty.ts';
 
 /** The fetched input for rendering a Release. */
 export interface RenderInput {
@@ -43,7 +44,7 @@ export function renderJobOf(release: Release, input: RenderInput, scopes: Map<st
     mutations,
     variables: variables.values,
     secret: variables.secret,
-    allowEmpty: release.metadata.annotations?.[ALLOW_EMPTY] === 'true',
+    allowEmpty: mayBeEmpty(release),
     scopes,
     labels: labelsFor(release),
     ...rulesOf(release.spec.content),

@@ -3,7 +3,7 @@ import type { Content, Mutation } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { mutate } from '../mutations/mutate.ts';
 import { sortObjects } from '../objects/canonical.ts';
-import { problem, Problems, tooLarge } from '../objects/errors.ts';
+import { Problems, tooLarge } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { runsToEnd } from '../objects/helmAnnotations.ts';
 import { sameJson } from '../objects/value.ts';
@@ -26,6 +26,7 @@ import { parseYaml } from '../yaml/yaml.ts';
 import { withoutTools, withStableNames } from './otherTools.ts';
 import { refuseCiphertext } from './ciphertext.ts';
 import { substitute, variablesInUse } from './variables.ts';
+import { emptyRender } from './empty.ts';
 
 type Rule = 'compatibility' | 'leaveOut' | 'stableNames' | 'undefinedVariables' | 'substitute';
 /** The fields of `spec.content` that every render follows. */
@@ -57,6 +58,8 @@ export interface RenderedObjects {
   unknown: KubeObject[];
   /** Objects that are left out, but must not be pruned. */
   skipped: ObjectKey[];
+  /** What `content.leaveOut` has removed. */
+  leftOut: KubeObject[];
 }
 
 /**
@@ -95,7 +98,9 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const isUnknown = (object: KubeObject, index: number): boolean =>
     unknown.has(origins.get(written[index])) && chartPhasesOf(object) === undefined;
   if (objects.every(isHook) && !mayBeEmpty) throw emptyRender(objects);
-  return { objects, written, warnings, unknown: objects.filter(isUnknown), skipped };
+  const kept = new Set(own);
+  const leftOut = found.flatMap((source) => (kept.has(source) ? [] : source.object));
+  return { objects, written, warnings, unknown: objects.filter(isUnknown), skipped, leftOut };
 }
 
 /** The options of one render, and what it has found so far. */
@@ -264,13 +269,4 @@ function rejectDuplicates(sources: readonly SourceObject[], problems: Problems):
 function isHook(object: KubeObject): boolean {
   if (chartPhasesOf(object) !== undefined) return true;
   return object.kind === 'Job' && readAnnotations(object).hook !== undefined;
-}
-
-function emptyRender(hooks: readonly KubeObject[]): Error {
-  const what = hooks.length === 0 ? 'no objects' : 'only hooks';
-  return problem(
-    'the source',
-    `it contains ${what}, and an empty render would delete all objects of the Release`,
-    'correct the source or its path, or set the annotation convoy.kumodo.io/allow-empty: "true" on the Release',
-  );
 }

@@ -19,3 +19,11 @@ export function asType<R extends Pick<Release, 'spec'>>(release: R, type: KnownT
     for (const field of ['variables', 'variablesFrom']) Reflect.deleteProperty(content, field);
   return { ...release, spec: { ...release.spec, content } };
 }
+
+/** Whether its charts learn the version and the types of the cluster. Argo CD also tells those of a kustomization. */
+export function seesCluster(spec: Release['spec']): boolean {
+  const type = contentTypeOf(spec);
+  return (
+    type === 'helm' || (type === 'kustomize' && spec.content?.compatibility?.includes('ArgoCD') === true)
+  );
+}

@@ -1,11 +1,12 @@
 import { parseGitUrl } from './gitUrl.ts';
 import { publicUrl } from './urlSecrets.ts';
 
-/** What a kustomization names outside of its source: a git repository, or a file on a server. */
+/** What a kustomization names outside of its source: a git repository, a file on a server, or a chart. */
 export interface RemoteBase {
-  kind: 'git' | 'http';
+  kind: 'git' | 'http' | 'chart';
+  /** For a chart: its repository, a slash and its name. */
   url: string;
-  /** A branch, tag or commit; undefined for the default branch. */
+  /** A branch, tag, commit or version; undefined for the default branch or the latest version. */
   ref?: string;
 }
 
@@ -55,10 +56,23 @@ export function isSameBase(a: RemoteBase, b: RemoteBase): boolean {
 }
 
 /** The addresses that an entry of `content.remotes` can be above; none if it cannot be fetched. */
-export function addressesOf({ url }: RemoteBase): URL[] {
-  const address = parseGitUrl(url);
-  if (address === null || !['http:', 'https:', 'ssh:'].includes(address.protocol) || address.password !== '')
+export function addressesOf(base: RemoteBase): URL[] {
+  const { kind, url } = base;
+  const isChart = kind === 'chart';
+  // Over HTTP, the index of the whole repository is read.
+  const address = isChart ? URL.parse(url.startsWith('oci:') ? url : chartAt(base).url) : parseGitUrl(url);
+  if (
+    address === null ||
+    !['http:', 'https:', isChart ? 'oci:' : 'ssh:'].includes(address.protocol) ||
+    address.password !== ''
+  )
     return [];
+  if (isChart && !/^[A-Za-z\d][\w.-]{0,252}$/.test(chartAt(base).name)) return [];
   const bare = Object.assign(new URL(address), { username: '', search: '', hash: '' });
   return [Object.assign(new URL(bare), { pathname: bare.pathname.replace(/\.git$/, '') }), bare];
+}
+
+export function chartAt({ url }: RemoteBase): { url: string; name: string } {
+  const slash = url.lastIndexOf('/');
+  return { url: url.slice(0, slash), name: url.slice(slash + 1) };
 }

@@ -146,6 +146,8 @@ export function summaryOf(release: Release, reason: ReadyReason): string {
 const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => string)>> = {
   Applied: (release) => {
     const total = objectsIn(release);
+    if (total === 0 && release.spec.content?.leaveOut !== undefined)
+      return 'It applies nothing: its source is empty, or spec.content.leaveOut removes all objects.';
     if (release.spec.healthAssessment !== undefined)
       return total === 1 ? 'Its object is healthy.' : `All ${total} objects are healthy.`;
     return `${total === 1 ? 'Its object is' : `All ${total} objects are`} applied. Health is not checked.`;

@@ -1,5 +1,5 @@
 import { realpathSync } from 'node:fs';
-import type { KubeObject } from '../../api/object.ts';
+import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
 import type { Imported } from '../../engine/import/imported.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
@@ -49,6 +49,8 @@ export interface Built {
   unknown: Set<string>;
   /** Those of them in the objects that the Release applies. Without any variables: all names that these have. */
   needed: Set<string>;
+  /** The variables from ConfigMaps that were put into each object of Flux, by its key. */
+  filled: Map<string, string[]>;
 }
 
 export async function builtAt(root: string, content: Content, variables?: Variables): Promise<Built> {
@@ -59,6 +61,7 @@ export async function builtAt(root: string, content: Content, variables?: Variab
     hasRemoteBases: false,
     unknown: new Set(),
     needed: new Set(),
+    filled: new Map(),
   };
   const prepare = (file: SourceFile): SourceFile => {
     const local = withoutRemoteBases(file);
@@ -74,12 +77,19 @@ export async function builtAt(root: string, content: Content, variables?: Variab
     if (program === undefined) throw missingProgram('kustomize');
     const texts = await kustomize(
       { source: { files, archives: [] }, content: { ...content, path: found.path }, bases: [] },
-      { program, decryption: new NoDecryption(undefined), prepare, signal: new AbortController().signal },
+      {
+        program,
+        helm: { program: await findProgram('helm') },
+        decryption: new NoDecryption(undefined),
+        prepare,
+        signal: new AbortController().signal,
+      },
     );
     for (const text of texts)
       filledIn(text, variables ?? { values: new Map(), areAll: false }, built.needed, ['Flux']);
     return {
       ...built,
+      filled: new Map(variables && texts.flatMap((text) => usesIn(text, variables, content))),
       objects: objectsIn(
         texts.map((text) => (variables === undefined ? text : filledIn(text, variables, built.unknown))),
         built.unreadable,
@@ -90,6 +100,22 @@ export async function builtAt(root: string, content: Content, variables?: Variab
     const objects = objectsIn(files.map((file) => ({ path: file.path, text: textOf(file) })));
     return { ...built, objects, problem: error.message.split('\n')[0] ?? '' };
   }
+}
+
+function usesIn(
+  file: TextFile,
+  variables: Variables,
+  { variables: inline = {} }: Content,
+): [key: string, names: string[]][] {
+  return file.text.split(/^---$/m).flatMap((text) => {
+    const used = new Set(Array.from(text.matchAll(/(?<!\$)\$\{#?(\w+)/g), ([, name = '']) => name));
+    const names = [...used].filter((name) => variables.values.has(name) && !Object.hasOwn(inline, name));
+    if (names.length === 0 || !text.includes('fluxcd.io/')) return [];
+    const filled = filledIn({ ...file, text }, variables, new Set());
+    return filled.text === text
+      ? []
+      : objectsIn([filled]).map((object): [string, string[]] => [keyString(keyOf(object)), names]);
+  });
 }
 
 /** A build may reach a file through a link. */

@@ -6,6 +6,8 @@ import { safePath } from '../../engine/source/files.ts';
 import { parseGitUrl } from '../../engine/source/gitUrl.ts';
 import { isA } from '../offline/diskTree.ts';
 import { foldersAbove } from './input.ts';
+import type { Source } from '../../api/release.ts';
+import { unlessFileError } from '../../runtime/files/errors.ts';
 
 /** Finds the content of applications on this machine. A folder with the same path may belong to another repository. */
 export class Checkouts {
@@ -74,4 +76,17 @@ function remotesOf(folder: string): string[] {
   const text = isA('file', config) ? readFileSync(config, 'utf8') : '';
   const remotes = text.split(/^\[/m).filter((section) => section.startsWith('remote '));
   return remotes.flatMap((section) => repositoryOf(/^\s*url\s*=\s*(\S+)/m.exec(section)?.[1]) ?? []);
+}
+
+/** The revision of a source if the checkout may be at another one. A branch of the user's own stands for the default branch. */
+export function otherRevision(root: string, { git }: Source): string | undefined {
+  const { branch = 'HEAD', tag, commit, semver } = git ?? {};
+  const wanted = commit ?? tag ?? semver ?? branch;
+  if (['HEAD', 'main', 'master'].includes(wanted)) return undefined;
+  const [head, named] = ['HEAD', `refs/tags/${wanted}`].map((name) =>
+    unlessFileError(() => readFileSync(join(root, '.git', name), 'utf8').trim()),
+  );
+  return head === undefined || [wanted, named, `ref: refs/heads/${wanted}`].includes(head)
+    ? undefined
+    : wanted;
 }

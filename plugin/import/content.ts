@@ -1,13 +1,13 @@
 import { posix } from 'node:path';
-import { keyOf } from '../../api/object.ts';
+import { keyOf, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Finding } from '../../engine/import/fields.ts';
 import { driftExemptionIn } from '../../engine/import/fluxDrift.ts';
 import { keptUnlikeFlux } from '../../engine/import/fluxKept.ts';
-import type { Imported } from '../../engine/import/imported.ts';
+import type { Foreign } from '../../engine/import/imported.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { textOf } from '../../engine/chart/chart.ts';
-import { addressOf, missingDependencies } from '../../engine/chart/dependencies.ts';
+import { addressOf } from '../../engine/chart/dependencies.ts';
 import { helmOverridesIn } from '../../engine/render/argoSettings.ts';
 import { isOf } from '../../engine/render/otherTools.ts';
 import { toolOf } from '../../engine/import/contained.ts';
@@ -19,10 +19,9 @@ import type { SourceFile } from '../../engine/source/files.ts';
 import { Stage } from '../../source/kustomize/stage.ts';
 import { entryUrlFor } from '../../source/kustomize/unfetched.ts';
 import { NONE_IS_READ, type SourceTree } from '../../source/read/tree.ts';
-import { diskTree } from '../offline/diskTree.ts';
-import type { Checkouts } from './checkouts.ts';
 import { objectsIn } from './input.ts';
 import { plainFilesIn } from '../../source/read/plain.ts';
+import { missingIn } from '../../source/chart/files.ts';
 
 /** What only the content of a Release tells. */
 interface Needs {
@@ -34,39 +33,40 @@ interface Needs {
   findings?: Finding[];
 }
 
-/** Adds `content.remotes`, and what keeps the content from being rendered, if it is at hand. */
-export async function withContent(one: Imported, checkouts: Checkouts): Promise<Imported> {
-  const { release, from } = one;
-  const { content = {}, source } = release?.spec ?? {};
+/** What the files of a Release tell without a render. */
+export interface Surveyed {
+  /** The addresses of what it has to fetch. */
+  remotes: string[];
+  findings: Finding[];
+  /** The objects of the other tool, as they are written. */
+  contains: ObjectKey[];
+}
+
+/** @param release with the type that its folder has */
+export async function surveyContent(release: Release, from: Foreign, tree: SourceTree): Promise<Surveyed> {
+  const { content = {} } = release.spec;
   const { path = '.' } = content;
-  const root = source?.chart === undefined ? checkouts.rootOf(from, path, source?.git?.url) : undefined;
-  if (release === undefined || root === undefined) return one;
-  const tree = diskTree(root);
   const needs = await NEEDS[contentTypeOf(release.spec)](tree, path, release).catch(
-    (error: unknown): Needs => ({
-      remotes: [],
-      problems: linesOf(error),
-    }),
+    (error: unknown): Needs => ({ remotes: [], problems: linesOf(error) }),
   );
-  const remotes = [...new Set(needs.remotes)].flatMap((url) => (url === undefined ? [] : { url }));
   const tool = toolOf(from.object);
-  const unread = tool === 'ArgoCD' && content.overrideFiles === undefined ? overrideFilesOf(from) : [];
+  const isPlain = tool === 'ArgoCD' && contentTypeOf(release.spec) === 'yaml';
+  const unread = isPlain ? (content.overrideFiles ?? overrideFilesOf(from)) : [];
   const overrides = unread.filter((name) => tree.kindOf(posix.join(path, name)) === 'file');
   const problems = [
     ...needs.problems,
     ...overrides.map((name) => `${name} is not read for plain files: write its settings into the Release`),
   ];
-  const findings = problems.map((why): Finding => ({ field: 'its content', fate: 'edit', why }));
   const written = objectsIn((needs.files ?? []).map((file) => ({ path: file.path, text: textOf(file) })));
   return {
-    ...one,
-    from: { contains: written.filter((object) => isOf(tool, object)).map(keyOf), ...from },
-    release:
-      remotes.length === 0
-        ? release
-        : { ...release, spec: { ...release.spec, content: { ...content, remotes } } },
-    findings: [...one.findings, ...findings, ...(needs.findings ?? [])],
+    remotes: needs.remotes.filter((url) => url !== undefined),
+    findings: [...problems.map((why) => inContent('edit', why)), ...(needs.findings ?? [])],
+    contains: written.filter((object) => isOf(tool, object)).map(keyOf),
   };
+}
+
+export function inContent(fate: Finding['fate'], why: string): Finding {
+  return { field: 'its content', fate, why };
 }
 
 const SEVERAL_VALUES =
@@ -88,7 +88,9 @@ const NEEDS: Readonly<
       path,
     );
     const files = await tree.read(
-      tree.below(path, NONE_IS_READ).filter((file) => /(?:Chart|requirements)\.(?:yaml|lock)$/.test(file)),
+      tree
+        .below(path, NONE_IS_READ)
+        .filter((file) => /(?:Chart|requirements)\.(?:yaml|lock)$|charts\/[^/]+\.tgz$/.test(file)),
     );
     const paths = leaveOut.includes('Flux') ? tree.below(path, NONE_IS_READ) : [];
     const texts = await tree.readWithPointers(
@@ -96,7 +98,9 @@ const NEEDS: Readonly<
     );
     return {
       findings: driftExemptionIn('its content', texts.map(textOf)),
-      remotes: missingDependencies(files, path).map((wanted) => addressOf(wanted) && wanted.repository),
+      remotes: (await missingIn({ files, archives: [] }, path)).map(
+        (wanted) => addressOf(wanted) && wanted.repository,
+      ),
       problems: values.length > (helm?.values === undefined ? 1 : 0) ? [SEVERAL_VALUES] : [],
     };
   },
@@ -134,8 +138,9 @@ function problemsOf({ problems }: Stage): string[] {
   }
 }
 
-function linesOf(error: unknown): string[] {
+export function linesOf(error: unknown): string[] {
   if (error instanceof SourceError) return [error.message];
   if (!(error instanceof RenderError)) throw error;
+  if (error.problems.length === 0) return [error.message];
   return error.problems.map(({ where, what, remedy }) => `${where}: ${what}: ${remedy}`);
 }

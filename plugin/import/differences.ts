@@ -20,6 +20,16 @@ export interface Running {
   manifests: KubeObject[];
 }
 
+/** Without what the Releases of the other sources have. */
+export function withoutOthers(running: Running, others: readonly ReleasePreview[]): Running {
+  const theirs = others.flatMap(keysIn);
+  return { ...running, keys: running.keys.filter((key) => !theirs.some((one) => isSame(key, one))) };
+}
+
+function keysIn({ previews, plan }: Pick<ReleasePreview, 'previews' | 'plan'>): ObjectKey[] {
+  return [...previews.map((one) => one.key), ...plan.hooks.map(({ object }) => keyOf(object))];
+}
+
 export function runningIn(manifest: string): Running {
   const parts = [...parseParts(manifest, 'the record of Helm', { ...RENDER_LIMITS, isLenient: true })];
   const values = parts
@@ -49,10 +59,9 @@ export function differencesIn(
       ? []
       : secrecy.say(`${describe(key)} ${what}`, [preview.rendered, preview.before, preview.after]);
   });
+  const rendered = keysIn({ previews, plan });
   const isKept = (key: ObjectKey): boolean =>
-    [...previews.map((one) => one.key), ...plan.hooks.map(({ object }) => keyOf(object))].some((one) =>
-      isSame(key, one),
-    ) ||
+    rendered.some((one) => isSame(key, one)) ||
     stableNames.includes(withoutHash(key.name) ?? '') ||
     leaveOut.some((tool) => isKindOf(tool, key));
   const lacking = running.keys

@@ -175,6 +175,7 @@ class Walk {
       object: childOf(parent.object, object),
       file,
       secretTexts,
+      filled: built.filled.get(keyString(keyOf(object))),
       // Without postBuild, a reference is only text, unless a webhook adds the variables that others have.
       unknownVariables: variables === undefined ? this.#names : unknown,
     }));

@@ -1,9 +1,6 @@
-import pMap from 'p-map';
-import { count } from '../../api/text.ts';
-import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import { importHelm } from '../../engine/import/helm.ts';
 import { Fields, type Finding } from '../../engine/import/fields.ts';
-import { importAll } from '../../engine/import/importAll.ts';
+import { orderByWaves } from '../../engine/import/syncWaves.ts';
 import { withContained } from '../../engine/import/contained.ts';
 import { withoutSecrets } from '../../engine/import/secrets.ts';
 import { publicUrl } from '../../engine/source/urlSecrets.ts';
@@ -16,11 +13,12 @@ import { readFiles } from '../offline/readFiles.ts';
 import { withSession } from '../../client/session/session.ts';
 import { printable } from '../../client/text/text.ts';
 import { Checkouts } from './checkouts.ts';
-import { withContent } from './content.ts';
+import { importChecked, validated } from './checked.ts';
+import { NOT_AT_HAND } from './rehearse.ts';
 import { objectsIn } from './input.ts';
 import { followed, type Input } from './follow.ts';
 import { isA } from '../offline/diskTree.ts';
-import { discreet, importText, lossesOf, needsEdit, originOf } from './output.ts';
+import { discreet, importText, lossesOf, needsEdit, originOf, tally } from './output.ts';
 
 /**
  * `import -f FILE…` and `import helm/NAME`: prints Releases for the applications of other tools, and changes nothing.
@@ -40,16 +38,14 @@ export const importCommand: Command = async (call) => {
     name === undefined
       ? await fromFiles(call, warn)
       : [await validated(await fromHelm(call, name.slice('helm/'.length)))];
-  const all = flags.verify ? await verified(found, call) : found;
+  const all = flags.verify ? await (await import('./verifyAll.ts')).verifyAll(found, call) : found;
   io.stdout.write(await importText(all, verifyCommand(call)));
   for (const one of all) for (const loss of lossesOf(one)) warn(`${originOf(one)}: ${loss}`);
   const made = all.filter(({ release }) => release !== undefined);
   const sets = all.filter((one) => one.made?.kind === 'ReleaseSet');
-  const tally = (those: readonly Imported[], kind: string): string =>
-    `${count(those.length, kind)}: ${those.filter((one) => !needsEdit(one)).length} ready, ${those.filter(needsEdit).length} to edit; `;
   const lost = all.filter((one) => (one.release ?? one.made) === undefined).length;
   io.stderr.write(
-    `${sets.length === 0 ? '' : tally(sets, 'ReleaseSet')}${tally(made, 'Release')}${lost} not imported\n`,
+    `${sets.length === 0 ? '' : `${tally(sets, 'ReleaseSet')}; `}${tally(made, 'Release')}; ${lost} not imported\n`,
   );
   const hasFailed =
     (flags.strict && all.some((one) => lossesOf(one).length > 0)) ||
@@ -79,19 +75,11 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
   }
   const checkouts = new Checkouts(inputs.flatMap(({ written }) => written));
   const { all, unbuilt } = await followed(inputs, { checkouts, given, namespace, warn });
-  const checked: Imported[] = [];
-  for (const one of importAll({
-    all,
-    repository,
-    typeAt: checkouts.typeAt,
-    showsSecrets,
-    prefersSets: flags.sets,
-  })) {
-    const valid = await validated(one);
-    checked.push(valid === one ? await withContent(one, checkouts) : valid);
-  }
+  const around = { all, repository, typeAt: checkouts.typeAt, showsSecrets, prefersSets: flags.sets };
+  const { checked, input } = await importChecked(around, { checkouts, io });
+  orderByWaves(checked);
   const imported = [
-    ...withContained(checked, [...all, ...unbuilt.map(({ from }) => from)]),
+    ...withContained(checked, [...input, ...unbuilt.map(({ from }) => from)]),
     ...unbuilt,
     ...unreadable,
   ];
@@ -127,40 +115,13 @@ async function fromHelm({ flags, io }: Invocation, name: string): Promise<Import
   return await withSession(flags, io.env, async ({ client, namespace }) => {
     const record = await latestRecord(client, { name, namespace });
     const recorded = record && readRecord(record.data);
-    if (record !== undefined && recorded !== undefined)
-      return withoutSecrets(
-        importHelm({ name, namespace, record, recorded, repository, showsSecrets }),
-        true,
-      );
+    if (record !== undefined && recorded !== undefined) {
+      const one = importHelm({ name, namespace, record, recorded, repository, showsSecrets });
+      return withoutSecrets({ ...one, findings: [...one.findings, NOT_AT_HAND] }, true);
+    }
     throw new CliProblem(`Helm has no readable record of a release ${name} in ${namespace}`, {
       hints: ['to see the releases and their state: helm list -A'],
     });
-  });
-}
-
-const VERIFIED_AT_ONCE = 4;
-const UNVERIFIED = {
-  field: 'the set',
-  fate: 'edit',
-  why: 'a set is not compared with the cluster: verify its Applications, with kubectl get applications.argoproj.io -A -o yaml | kubectl convoy import -f - --verify',
-} as const;
-
-/** A suspended Release changes nothing, and one that needs an edit is not final. */
-async function verified(all: readonly Imported[], call: Invocation): Promise<Imported[]> {
-  const { Verifier } = await import('./verify.ts');
-  const { flags, io } = call;
-  return await withSession(flags, io.env, async (session) => {
-    const verifier = new Verifier(session, call);
-    const verify = async (one: Imported): Promise<Imported> => {
-      const { release } = one;
-      if (one.made?.kind === 'ReleaseSet') return { ...one, findings: [...one.findings, UNVERIFIED] };
-      if (release === undefined || release.spec.suspend === true || needsEdit(one)) return one;
-      const result = { ...one, findings: [...one.findings, ...(await verifier.findingsOf(one, release))] };
-      const { name, namespace = '' } = release.metadata;
-      io.stderr.write(`${namespace}/${name}: ${needsEdit(result) ? 'not equal' : 'equal'}\n`);
-      return result;
-    };
-    return await pMap(all, verify, { concurrency: VERIFIED_AT_ONCE });
   });
 }
 
@@ -173,22 +134,13 @@ function verifyCommand({ flags, name }: Invocation): Step {
     '--variables': flags.variables,
   });
   const set = options.flatMap(([flag, value]) => (value === undefined ? [] : [flag, value]));
-  return ['kubectl', 'convoy', 'import', ...(name === undefined ? files : [name]), ...set, '--verify'];
-}
-
-/** @returns the same object if the webhook accepts the Release */
-async function validated(one: Imported): Promise<Imported> {
-  const object = one.release ?? one.made;
-  const { problems = [] } = (object && (await reviewObject(object, object.metadata.namespace ?? ''))) ?? {};
-  if (problems.length === 0) return one;
-  return {
-    ...one,
-    findings: [
-      ...one.findings,
-      ...problems.map((problem): Finding => {
-        const [, path = 'spec', why = problem] = /^(\S+): (.*)$/s.exec(problem) ?? [];
-        return { field: `${path} of the ${object?.kind ?? ''}`, fate: 'edit', why };
-      }),
-    ],
-  };
+  return [
+    'kubectl',
+    'convoy',
+    'import',
+    ...(name === undefined ? files : [name]),
+    ...set,
+    ...(flags.sets ? ['--sets'] : []),
+    '--verify',
+  ];
 }

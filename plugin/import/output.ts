@@ -6,6 +6,7 @@ import type { Imported, Step } from '../../engine/import/imported.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 import { documents } from '../print/documents.ts';
 import { printable } from '../../client/text/text.ts';
+import { count } from '../../api/text.ts';
 
 const FILE = 'releases.yaml';
 
@@ -24,6 +25,14 @@ export function needsEdit({ findings }: Imported): boolean {
   return findings.some(({ fate }) => fate === 'edit');
 }
 
+/** Such as `3 Releases: 1 ready, 1 to edit, 1 not checked`. */
+export function tally(all: readonly Imported[], kind: string): string {
+  const others = all.filter((one) => !needsEdit(one));
+  const unchecked = others.filter(({ findings }) => findings.some(({ fate }) => fate === 'unchecked')).length;
+  const more = unchecked === 0 ? '' : `, ${unchecked} not checked`;
+  return `${count(all.length, kind)}: ${others.length - unchecked} ready, ${all.length - others.length} to edit${more}`;
+}
+
 /** The Releases as YAML, each after its findings, and then the steps of the handover. */
 export async function importText(all: readonly Imported[], verify: Step): Promise<string> {
   const parts: string[] = [];
@@ -33,6 +42,9 @@ export async function importText(all: readonly Imported[], verify: Step): Promis
     const notes = comments([
       `${object === undefined ? 'Not imported:' : 'From'} ${originOf(one)}`,
       ...lossesOf(one),
+      ...one.findings.flatMap(({ fate, field, why }) =>
+        fate === 'unchecked' ? `not checked: ${field}: ${why}` : [],
+      ),
       ...one.findings.flatMap(({ fate, field, why }) => (fate === 'note' ? `note: ${field}: ${why}` : [])),
       ...(same.length === 0 || object === undefined
         ? []

@@ -1,9 +1,10 @@
+import pMap from 'p-map';
 import { groupOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { inventoryOf } from '../../engine/import/contained.ts';
 import type { Finding } from '../../engine/import/fields.ts';
 import { driftExemptionIn } from '../../engine/import/fluxDrift.ts';
-import type { Imported, StandIn } from '../../engine/import/imported.ts';
+import type { Made, StandIn } from '../../engine/import/imported.ts';
 import { valuesAt } from '../../engine/import/secretValues.ts';
 import { textAt, valueAt } from '../../engine/objects/pointer.ts';
 import { readRecord } from '../../engine/chart/helmRecord.ts';
@@ -15,10 +16,12 @@ import { latestRecord } from '../../source/chart/helmRecords.ts';
 import type { Invocation } from '../cli/command.ts';
 import { explain } from '../../client/base/explain.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { previewRelease } from '../../client/diff/diffRelease.ts';
+import { previewRelease, type ReleasePreview } from '../../client/diff/diffRelease.ts';
 import { inContext, type Session, withSession } from '../../client/session/session.ts';
 import { withTarget } from '../../client/session/target.ts';
-import { differencesIn, onCluster, type Running, runningIn } from './differences.ts';
+import { differencesIn, onCluster, type Running, runningIn, withoutOthers } from './differences.ts';
+
+export type Part = Pick<Made, 'release' | 'standIns'>;
 
 /** Compares Releases with what the other tool runs, with dry runs and the rights of the user (docs/guides/import.md, "Verify"). */
 export class Verifier {
@@ -32,31 +35,48 @@ export class Verifier {
     this.#discovery = new Discovery(session.transport);
   }
 
-  /** @throws ConnectionError; anything else that keeps it from being verified is a finding */
-  async findingsOf(one: Imported, release: Release): Promise<Finding[]> {
+  /**
+   * @param parts the Releases of one application
+   * @returns the findings of each. @throws ConnectionError; anything else that keeps it from being verified is a finding
+   */
+  async findingsOf(application: KubeObject, parts: readonly Part[]): Promise<Finding[][]> {
     try {
-      const live = one.from.object.apiVersion === '' ? one.from.object : await this.#liveOf(one.from.object);
+      const live = application.apiVersion === '' ? application : await this.#liveOf(application);
       if (live === undefined)
-        return [
-          unverified('the application is not on this cluster: select its context, or remove the Release'),
-        ];
-      const session = {
-        ...this.#session,
-        client: withStandIns(this.#session.client, release, one.standIns ?? [], live),
-      };
-      return await this.#withTarget(session, release, async (target) => {
-        const running = await runningOf(live, release, target);
-        if (running === undefined) return [unverified('the other tool has not applied it yet')];
-        const input = { release, local: undefined, notes: [] };
-        const preview = await previewRelease({ session, target }, input, () => undefined);
+        throw new CliProblem(
+          'the application is not on this cluster: select its context, or remove the Release',
+        );
+      const all = await pMap(parts, (part) => this.#preview(live, part), { concurrency: 1 });
+      return all.map(({ release, preview, running }) => {
+        const others = all.map((one) => one.preview).filter((one) => one !== preview);
         const marks = running.manifests.map(({ metadata }) => metadata);
-        return [...differencesIn(preview, release, running), ...driftExemptionIn('on the cluster', marks)];
+        return [
+          ...differencesIn(preview, release, withoutOthers(running, others)),
+          ...driftExemptionIn('on the cluster', marks),
+        ];
       });
     } catch (error) {
-      if (!(error instanceof CliProblem || error instanceof ApiError)) throw error;
-      const { message, why } = explain(error);
-      return [unverified([message, ...why.slice(0, 2)].join(': '))];
+      return parts.map(() => [unverified(error)]);
     }
+  }
+
+  /** The Applications of Argo CD in a namespace. */
+  async applicationsIn(namespace: string): Promise<KubeObject[]> {
+    const resource = await this.#discovery.resourceFor('argoproj.io', 'Application');
+    return resource === undefined ? [] : (await this.#session.client.list(resource, { namespace })).items;
+  }
+
+  async #preview(
+    live: KubeObject,
+    { release, standIns = [] }: Part,
+  ): Promise<{ release: Release; preview: ReleasePreview; running: Running }> {
+    const session = { ...this.#session, client: withStandIns(this.#session.client, release, standIns, live) };
+    return await this.#withTarget(session, release, async (target) => {
+      const running = await runningOf(live, release, target);
+      if (running === undefined) throw new CliProblem('the other tool has not applied it yet');
+      const input = { release, local: undefined, notes: [] };
+      return { release, running, preview: await previewRelease({ session, target }, input, () => undefined) };
+    });
   }
 
   async #liveOf({ apiVersion, kind, metadata }: KubeObject): Promise<KubeObject | undefined> {
@@ -74,8 +94,10 @@ export class Verifier {
   }
 }
 
-function unverified(why: string): Finding {
-  return onCluster('edit', `it cannot be verified: ${why}`);
+export function unverified(error: unknown): Finding {
+  if (!(error instanceof CliProblem || error instanceof ApiError)) throw error;
+  const { message, why } = explain(error);
+  return onCluster('edit', `it cannot be verified: ${[message, ...why.slice(0, 2)].join(': ')}`);
 }
 
 async function runningOf(

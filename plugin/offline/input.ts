@@ -1,4 +1,3 @@
-import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import { describe, keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
@@ -6,6 +5,7 @@ import type { FieldError } from '../../api/validation/problem.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../../client/base/problem.ts';
+import { mayBeEmpty } from '../../engine/render/empty.ts';
 
 /** The manifests to plan, and the Release that they belong to, if any. */
 export interface PlanInput {
@@ -33,7 +33,7 @@ export async function planInput(texts: readonly TextFile[]): Promise<PlanInput> 
   return {
     texts: inline === undefined ? others : [{ path: 'spec.source.inline', text: inline }],
     release,
-    allowEmpty: release.metadata.annotations?.[ALLOW_EMPTY] === 'true',
+    allowEmpty: mayBeEmpty(release),
   };
 }
 

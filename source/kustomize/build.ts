@@ -14,6 +14,7 @@ import type { Decryption } from '../sops/decryption.ts';
 import { printing, refuseUrls } from './plugins.ts';
 import { Stage } from './stage.ts';
 import { endHelmLoop } from '../programs/helmLoop.ts';
+import type { HelmSettings } from './inflate.ts';
 
 /** A kustomization with the remote bases that are fetched so far, as plain data that can be sent to another process. */
 export interface KustomizeStep {
@@ -25,6 +26,7 @@ export interface KustomizeStep {
 export interface KustomizeCall {
   /** Absolute path of the program. */
   program: string;
+  helm?: HelmSettings | undefined;
   decryption: Decryption;
   /** Changes a file before kustomize reads it. */
   prepare: (file: SourceFile) => SourceFile;
@@ -46,10 +48,8 @@ export async function kustomize(step: KustomizeStep, call: KustomizeCall): Promi
   return [{ ...output, ...(warnings.length > 0 && { warnings }) }];
 }
 
-async function built(
-  { source, content, bases }: KustomizeStep,
-  { program, decryption, prepare, signal }: KustomizeCall,
-): Promise<TextFile> {
+async function built({ source, content, bases }: KustomizeStep, call: KustomizeCall): Promise<TextFile> {
+  const { decryption, prepare } = call;
   const { path = '.' } = content;
   const stage = await Stage.of(await treeOf(source), { content, bases, prepare });
   stage.problems.throwIfAny();
@@ -68,6 +68,18 @@ async function built(
     }
   }
   stage.problems.throwIfAny();
+  const build = (all: readonly SourceFile[]): Promise<string> => run(all, { stage, path }, call);
+  const text = await (stage.charts.length === 0
+    ? build(files)
+    : (await import('./inflate.ts')).buildWithCharts(stage.charts, { ...call, files, build }));
+  return { path: `kustomize build ${path}`, text, madeBy: 'kustomize' };
+}
+
+async function run(
+  files: readonly SourceFile[],
+  { stage, path }: { stage: Stage; path: string },
+  { program, signal }: KustomizeCall,
+): Promise<string> {
   await endHelmLoop();
   const build = posix.basename(program) === 'kubectl' ? 'kustomize' : 'build';
   return await Scratch.use(files, async (scratch) => {
@@ -81,8 +93,7 @@ async function built(
         );
         stage.problems.throwIfAny();
       }
-      const text = await scratch.run(program, [build, '--', scratch.at(posix.normalize(path))], signal);
-      return { path: `kustomize build ${path}`, text, madeBy: 'kustomize' };
+      return await scratch.run(program, [build, '--', scratch.at(posix.normalize(path))], signal);
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       if (error.limit !== undefined) throw new OverBudget(path, error.message, error.limit);

@@ -32,6 +32,15 @@ import { unfetched } from './unfetched.ts';
 import { relativePath, withFoldersAbove } from '../../engine/source/paths.ts';
 import { isPointer, refusePointers } from '../../engine/source/gaps.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
+import {
+  type ChartPlace,
+  refuseSecondNamespace,
+  type Scope,
+  scopeWithin,
+  stageCharts,
+  type StagedChart,
+  TOP_SCOPE,
+} from './stagedCharts.ts';
 
 export interface StageInput {
   content: Content;
@@ -50,7 +59,7 @@ interface Origin {
 }
 
 /** A kustomization that is being read, and those that have led to it. */
-type Visit = { origin: Origin; folder: string; where: string; above: readonly string[] };
+type Visit = { origin: Origin; folder: string; where: string; above: readonly string[]; scope: Scope };
 
 /** A file that kustomize will read. */
 export interface StagedFile extends SourceFile {
@@ -76,6 +85,7 @@ export class Stage {
   readonly problems = new Problems();
   /** Remote bases that are named and not fetched. */
   readonly missing: RemoteBase[] = [];
+  readonly charts: StagedChart[] = [];
   /** The paths of the source that are used. */
   readonly ownPaths = new Set<string>();
   /** As they are staged, with rewritten plugins; without variables that are left to replace. */
@@ -104,7 +114,10 @@ export class Stage {
     const { path = '.' } = input.content;
     const folder = safePath(path);
     if (folder === undefined) stage.problems.add(outside('spec.content.path', path));
-    else await stage.#visit(stage.#own, folder || '.', []);
+    else
+      await stage
+        .#visit(stage.#own, folder || '.', [], TOP_SCOPE)
+        .catch((error: unknown) => stage.problems.absorb(error));
     return stage;
   }
 
@@ -143,30 +156,27 @@ export class Stage {
   }
 
   /** @param above the kustomizations that have led here */
-  async #visit(origin: Origin, folder: string, above: readonly string[]): Promise<void> {
+  async #visit(origin: Origin, folder: string, above: readonly string[], outer: Scope): Promise<void> {
     const name = origin.label + folder;
     if (above.includes(name)) {
       const what = `it refers to itself: ${[...above.slice(above.indexOf(name)), name].join(' → ')}`;
       this.problems.add({ where: name, what, remedy: 'remove one of these references' });
       return;
     }
+    refuseSecondNamespace(this.charts, name, outer);
     if (this.#visited.has(name)) return;
     this.#visited.add(name);
     const found = await this.#kustomizationIn(origin, folder, above.length === 0);
     if (found === undefined) return;
     const { file, kustomization } = found;
     const where = origin.label + file.path;
-    if (
-      entriesOf(kustomization, 'helmcharts').length +
-        entriesOf(kustomization, 'helmchartinflationgenerator').length >
-      0
-    )
-      this.problems.add({
-        where,
-        what: 'kustomize does not run helm here (helmCharts)',
-        remedy: 'use a Release with content.type: helm, and mutations in place of patches',
-      });
-    const visit = { origin, folder, where, above: [...above, name] };
+    const visit = {
+      origin,
+      folder,
+      where,
+      above: [...above, name],
+      scope: scopeWithin(outer, kustomization, name),
+    };
     const references = referencesOf(kustomization);
     const replaced: string[] = [];
     for (const reference of references) replaced.push(await this.#follow(reference, visit));
@@ -182,9 +192,26 @@ export class Stage {
         this.#want(origin, path, posix.join(origin.root, path), '');
     const isSame = !found.isChanged && references.every(({ text }, index) => text === replaced[index]);
     const renamed = withReferences(kustomization, () => replaced.shift() ?? '');
-    const final = await withFilesOfPlugins(renamed, this.#stagingFor(visit));
+    const withCharts = await stageCharts(renamed, this.#chartPlaceOf(visit), this.charts);
+    const final = await withFilesOfPlugins(withCharts, this.#stagingFor(visit));
     const content = isSame && final === renamed ? file.content : jsonAsYaml(final);
     this.kustomizations.push({ path: posix.join(origin.root, file.path), content });
+  }
+
+  #chartPlaceOf({ origin, folder, where, scope }: Visit): ChartPlace {
+    const read = async (chart: string): Promise<SourceFile[]> => {
+      const paths = origin.tree.below(chart);
+      if (origin === this.#own) for (const path of paths) this.ownPaths.add(path);
+      return await origin.tree.readWithPointers(paths);
+    };
+    return {
+      where,
+      scope,
+      read,
+      at: folder,
+      folder: posix.join(origin.root, folder),
+      fetched: (base) => this.#find(base, where),
+    };
   }
 
   #stagingFor(visit: Visit): PluginStaging {
@@ -312,7 +339,7 @@ export class Stage {
   }
 
   /** @returns the reference for kustomize */
-  async #follow({ field, text }: Reference, { origin, folder, where, above }: Visit): Promise<string> {
+  async #follow({ field, text }: Reference, { origin, folder, where, above, scope }: Visit): Promise<string> {
     const local = posix.join(folder, text, '.');
     const remote =
       origin.tree.kindOf(local) === undefined ? remoteBaseOf(text, FOLDER_LISTS.has(field)) : undefined;
@@ -340,7 +367,7 @@ export class Stage {
     // Kustomize would fetch what reads like a URL, even if the source has such a path.
     const kept = remoteBaseOf(text) === undefined ? text : `./${relative}`;
     if (kind === 'folder') {
-      await this.#visit(from, path, above);
+      await this.#visit(from, path, above, scope);
       if (PLUGIN_LISTS.has(field)) this.pluginFolders.set(staged, from.label + path);
       return kept;
     }
@@ -360,14 +387,19 @@ export class Stage {
     if (origin === this.#own) this.ownPaths.add(path);
   }
 
-  async #fetched(base: RemoteBase, where: string): Promise<Origin | undefined> {
+  #find(base: RemoteBase, where: string): FetchedBase | undefined {
     const { bases, content } = this.#input;
     const fetched = bases.find((one) => isSameBase(one.base, base));
     if (fetched === undefined) {
       if (!this.missing.some((one) => isSameBase(one, base))) this.missing.push(base);
       this.problems.add(unfetched(base, where, content.remotes ?? []));
-      return undefined;
     }
+    return fetched;
+  }
+
+  async #fetched(base: RemoteBase, where: string): Promise<Origin | undefined> {
+    const fetched = this.#find(base, where);
+    if (fetched === undefined) return undefined;
     const origin = this.#remote.get(fetched) ?? {
       tree: await treeOf(fetched),
       root: `${REMOTE}/${this.#remote.size}`,

@@ -15,7 +15,7 @@ export function entryFor(base: RemoteBase, remotes: Remotes): Remotes[number] | 
 /** The address of the smallest entry that permits a base and its other versions; undefined if none can. */
 export function entryUrlFor(base: RemoteBase): string | undefined {
   const [address] = addressesOf(base);
-  if (address === undefined || base.kind === 'git') return address?.href;
+  if (address === undefined || base.kind !== 'http') return address?.href;
   return address.origin + (/^(?:\/[^/]+){0,2}\//.exec(address.pathname)?.[0] ?? '/');
 }
 
@@ -26,7 +26,7 @@ export function unfetched(base: RemoteBase, where: string, remotes: Remotes): Re
     return {
       where,
       what: 'it names a URL that is not in the source and cannot be fetched',
-      remedy: 'use https or ssh, without a password',
+      remedy: `use https or ${base.kind === 'chart' ? 'oci' : 'ssh'}, without a password`,
     };
   const what = `${JSON.stringify(baseText(base).slice(0, 200))} is not in the source`;
   if (entryFor(base, remotes) === undefined)

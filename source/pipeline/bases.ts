@@ -1,8 +1,9 @@
 import { MAX_BASES } from '../../api/limits.ts';
 import type { Content, Source } from '../../api/release.ts';
 import { type Fetched, type FetchedBase, SourceError } from '../../engine/source/fetched.ts';
-import { baseText, type RemoteBase } from '../../engine/source/remoteBase.ts';
+import { baseText, chartAt, type RemoteBase } from '../../engine/source/remoteBase.ts';
 import { entryFor } from '../kustomize/unfetched.ts';
+import { EXACT_VERSION } from '../../engine/source/place.ts';
 
 /** Bases that name further bases. */
 const MAX_DEPTH = 8;
@@ -35,17 +36,27 @@ export async function fetchBases(
       throw new SourceError(
         `remote base ${baseText(first.base)}: a kustomization can have ${MAX_BASES} remote bases, at most ${MAX_DEPTH} within each other: add copies of some to the source`,
       );
-    for (const { base, secretRef } of permitted) {
-      const { kind, url, ref } = base;
-      const common = { url, ...(secretRef && { secretRef }) };
-      const version =
-        ref === undefined
-          ? {}
-          : /^(?:[\da-f]{40}|[\da-f]{64})$/.test(ref)
-            ? { commit: ref }
-            : { branch: ref };
-      const source = kind === 'git' ? { git: { ...common, ...version } } : { http: common };
-      bases.push({ ...(await fetch(source, base, bases.length)), base });
-    }
+    for (const { base, secretRef } of permitted)
+      bases.push({ ...(await fetch(sourceFor(base, secretRef), base, bases.length)), base });
   }
+}
+
+function sourceFor(base: RemoteBase, secretRef: { name: string } | undefined): Source {
+  const { kind, url, ref } = base;
+  const common = { url, ...(secretRef && { secretRef }) };
+  if (kind === 'http') return { http: common };
+  if (kind === 'chart') {
+    const version = ref ?? '*';
+    return {
+      chart: {
+        ...common,
+        ...chartAt(base),
+        ...(EXACT_VERSION.test(version) ? { version } : { semver: version }),
+      },
+    };
+  }
+  if (ref === undefined) return { git: common };
+  return {
+    git: { ...common, ...(/^(?:[\da-f]{40}|[\da-f]{64})$/.test(ref) ? { commit: ref } : { branch: ref }) },
+  };
 }

@@ -10,16 +10,17 @@ import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { BuiltChart, ChartContext } from '../chart/build.ts';
 import type { ChartCluster } from '../chart/cluster.ts';
 import { findProgram, missingProgram, type ProgramName } from '../programs/find.ts';
-import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { contentTypeOf, seesCluster } from '../../engine/source/contentType.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import { wantsDeleteHooks } from '../../engine/hooks/hook.ts';
 import { buildDiscreetly } from '../chart/discreet.ts';
 import type { PostRenderers } from '../kustomize/postRender.ts';
 import type { FetchedValues } from '../read/read.ts';
+import type { HelmSettings } from '../kustomize/inflate.ts';
 
 /** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
 export type Recipe =
-  | { kustomize: { program: string; content: Content } }
+  | { kustomize: { program: string; content: Content; helm?: HelmSettings } }
   | { output: PackedRender; occasion: Occasion; after?: { program: string; renderers: PostRenderers } };
 
 export interface Built {
@@ -42,8 +43,19 @@ export async function build(
   const { path = DEFAULTS.contentPath, helm = {}, ...content } = spec.content ?? {};
   const type = contentTypeOf(spec);
   if (type === 'yaml') return { recipe: undefined };
-  if (type === 'kustomize')
-    return { recipe: { kustomize: { program: await installed(type), content: { ...content, path } } } };
+  if (type === 'kustomize') {
+    const cluster = seesCluster(spec) ? context.cluster : undefined;
+    const settings = {
+      program: await findProgram('helm'),
+      kubeVersion: cluster?.version,
+      apiVersions: cluster && apiVersionsOf(cluster.served),
+    };
+    return {
+      recipe: {
+        kustomize: { program: await installed(type), content: { ...content, path }, helm: settings },
+      },
+    };
+  }
   if (content.variables !== undefined || content.variablesFrom !== undefined)
     throw problem(
       'spec.content.variables',

@@ -31,7 +31,7 @@ export async function manifestsOf(
     }
     return texts.map((text) => ({ ...text, occasion: recipe.occasion }));
   }
-  const { program, content } = recipe.kustomize;
+  const { program, content, helm } = recipe.kustomize;
   const variables = variablesInUse(given, content.substitute);
   const warnings: string[] = [];
   const isBefore = variables !== undefined && content.compatibility?.includes('Flux') !== true;
@@ -39,7 +39,7 @@ export async function manifestsOf(
   const { kustomize } = await import('../kustomize/build.ts');
   const texts = await kustomize(
     { source, content, bases: source.bases ?? [] },
-    { program, decryption, prepare, signal },
+    { program, helm, decryption, prepare, signal },
   );
   return warnings.length === 0 ? texts : texts.map((text) => ({ ...text, warnings }));
 }

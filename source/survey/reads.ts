@@ -20,6 +20,7 @@ import { safePath, type SourceFile } from '../../engine/source/files.ts';
 import { ignoredInSource } from '../read/ignored.ts';
 import { plainFilesIn } from '../read/plain.ts';
 import { NONE_IS_READ, type SourceTree } from '../read/tree.ts';
+import { chartEntriesOf } from '../../engine/render/helmCharts.ts';
 
 /** The settings of a Release that decide which files of one source it reads. */
 export interface Reads {
@@ -129,8 +130,12 @@ async function addKustomized(tree: SourceTree, path: string, paths: Set<string>)
   }
   const [file] = await tree.read([path]);
   const value = parsedOnce(file?.content ?? '', path);
-  if ([...PLUGIN_LISTS, 'helmcharts'].some((field) => entriesOf(value, field).length > 0))
+  if ([...PLUGIN_LISTS].some((field) => entriesOf(value, field).length > 0))
     throw new SourceError(`${path} has plugins, which may read any file`);
+  for (const { folder } of chartEntriesOf(value, path)) {
+    const chart = safePath(posix.join(posix.dirname(path), folder));
+    for (const one of chart === undefined ? [] : tree.below(chart || '.')) paths.add(one);
+  }
   for (const next of referred(value, posix.dirname(path))) await addKustomized(tree, next, paths);
 }
 

@@ -1,6 +1,5 @@
 import type { PackedRender } from '../../../api/storedRender.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
-import type { Fetched } from '../../../engine/source/fetched.ts';
 import { serverVersion } from '../../../kube/serverVersion.ts';
 import { KubeError } from '../../../kube/transport/errors.ts';
 import type { ChartCluster } from '../../../source/chart/cluster.ts';
@@ -11,17 +10,17 @@ import { withinQuota } from '../../store/quota.ts';
 import { dropOldestRender } from './room.ts';
 import { RenderTooLarge } from '../../store/renderStore.ts';
 import { intervalMs } from '../outcome/result.ts';
-import { contentTypeOf } from '../../../engine/source/contentType.ts';
+import { contentTypeOf, seesCluster } from '../../../engine/source/contentType.ts';
 import type { ChartRender } from '../../../api/release.ts';
 import type { CurrentChart } from '../../../engine/status/chartStatus.ts';
 import { apiVersionsOf } from '../../../source/pipeline/build.ts';
 import type { WholeSource } from '../../../source/pipeline/fetch.ts';
 import { publicUrl } from '../../../engine/source/urlSecrets.ts';
 
-/** What the chart of a Release is rendered with. Other content costs no request. */
+/** What the chart of a Release is rendered with. */
 export async function chartContextOf(
   run: ReleaseRun,
-  source: Fetched,
+  source: WholeSource,
   request: SyncRequest | undefined,
 ): Promise<RendererInput['chart']> {
   const { services, release, redaction, changedMs = performance.now() } = run;
@@ -30,8 +29,11 @@ export async function chartContextOf(
     status.observedGeneration !== metadata.generation || status.source?.revision !== source.revision;
   // The types are read again after a change. Releases that have waited together share that request.
   const maxAgeMs = isChanged || request !== undefined ? performance.now() - changedMs : intervalMs(release);
+  // Most kustomizations have no chart, and must not cost a request.
+  const hasChart =
+    contentTypeOf(spec) === 'helm' || source.bases?.some(({ base }) => base.kind === 'chart') === true;
   return {
-    cluster: contentTypeOf(spec) === 'helm' ? await clusterOf(run, maxAgeMs) : undefined,
+    cluster: seesCluster(spec) ? await clusterOf(run, hasChart ? maxAgeMs : Infinity) : undefined,
     rerender: request?.rerender === true ? request.id : status.chart?.rerender,
     // A new render would be tried again, although its input has failed.
     ignoresEdits:

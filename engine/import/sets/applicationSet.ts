@@ -3,8 +3,8 @@ import { API_VERSION } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { isMap } from '../../objects/value.ts';
-import { importApplication, WITHOUT_FINALIZERS } from '../argo.ts';
-import { APPLICATIONS } from '../argoSource.ts';
+import { importSource, whole, WITHOUT_FINALIZERS } from '../argo.ts';
+import { APPLICATIONS, partName, partsOf } from '../argoSource.ts';
 import { Fields, type Finding } from '../fields.ts';
 import { deleteStep, type Foreign, type Imported, type Surroundings } from '../imported.ts';
 import { withoutSecrets } from '../secrets.ts';
@@ -15,7 +15,7 @@ import { withAnyRevision } from './revision.ts';
 /** Each one becomes a set with the whole template. */
 const MAX_GENERATORS = 20;
 
-/** One ReleaseSet for each generator of an ApplicationSet (docs/guides/import.md, "ApplicationSets"). */
+/** One ReleaseSet for each generator and each source of objects of an ApplicationSet (docs/guides/import.md, "ApplicationSets"). */
 export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
   const shared: Finding[] = [];
   const spec = Fields.of(from.object['spec'], 'spec', shared);
@@ -33,7 +33,7 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
   const keeps = spec.at('syncPolicy').flag('preserveResourcesOnDeletion') === true;
   const settings = settingsOf(spec);
   spec.reportRest();
-  return generators.map((one, index) => {
+  const importOne = (one: unknown, index: number, part: number): Imported => {
     const findings = [...shared];
     const dialect = { placeholders: new Placeholders(isGo), isStrict: isGo && isStrict };
     const generator = Fields.of(one, `spec.generators[${index}]`, findings);
@@ -46,12 +46,16 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
     });
     const convert = (showsSecrets: boolean): Imported =>
       withoutSecrets(
-        importApplication(application, {
-          ...around,
-          showsSecrets,
-          isTemplate: true,
-          typeAt: () => 'kustomize',
-        }),
+        importSource(
+          application,
+          {
+            ...around,
+            showsSecrets,
+            isTemplate: true,
+            typeAt: () => undefined,
+          },
+          part,
+        ),
         showsSecrets,
       );
     const { showsSecrets = false } = around;
@@ -66,7 +70,8 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
         'syncOptions',
         'an option has a placeholder: write an expression into its field of spec.template',
       );
-    for (const unknown of dialect.placeholders.unknown)
+    const unknown = [...dialect.placeholders.unknown].join(', ');
+    if (unknown !== '')
       findings.push({
         field: 'spec.template',
         fate: 'edit',
@@ -82,7 +87,7 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
       });
     const { name, namespace = '' } = from.object.metadata;
     const metadata = {
-      name: generators.length === 1 ? name : `${name}-${index + 1}`,
+      name: partName(generators.length === 1 ? name : `${name}-${index + 1}`, part),
       namespace,
       // An add-on that no cluster has asked for yet is no mistake.
       ...(made.generators.some(({ clusters }) => clusters?.selector) && {
@@ -102,13 +107,15 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
     });
     const written = findings.map((finding) => dialect.placeholders.written(finding));
     // What the template has lost with its secret values is secret, whatever the generator calls it.
-    const [whole, left] = [parametersIn(convert(true), dialect), parametersIn(imported, dialect)];
+    const [used, left] = [parametersIn(convert(true), dialect), parametersIn(imported, dialect)];
     return withoutSecrets(
-      { from, release: undefined, made: set, findings: written, steps: stepsOf(from) },
+      { from, release: undefined, made: set, part, findings: written, steps: stepsOf(from) },
       showsSecrets,
-      (name) => whole.has(name) && !left.has(name),
+      (name) => used.has(name) && !left.has(name),
     );
-  });
+  };
+  const parts = partsOf(Fields.of(template, '', []).peek('spec'));
+  return generators.flatMap((one, index) => whole(parts.map((part) => importOne(one, index, part))));
 }
 
 /** The keys of list elements and of values that a marked Release uses. */
@@ -168,9 +175,11 @@ function applicationOf(
       if ('cel' in text) parameter['value'] = placeholders.word(`escapeCommas(${text.cel})`);
     }
     if (typeof helm['values'] === 'string') helm['values'] = placeholders.typed(helm['values']);
-    if (Array.isArray(helm['valueFiles']) && typeof path === 'string')
+    if (Array.isArray(helm['valueFiles']))
       helm['valueFiles'] = helm['valueFiles'].map((file: unknown) =>
-        typeof file === 'string' ? placeholders.fromRoot(path, file) : file,
+        typeof file === 'string'
+          ? placeholders.fromRoot(typeof path === 'string' ? path : undefined, file)
+          : file,
       );
   }
   const { server } = isMap(spec['destination']) ? spec['destination'] : {};
@@ -195,15 +204,7 @@ function applicationOf(
 }
 
 function templateOf({ metadata, spec }: Release, { object }: Foreign, { placeholders }: Dialect): object {
-  const application = Fields.of(object['spec'], '', []);
-  const hasTool = [application.at('source'), ...application.list('sources')].some(
-    (one) => one.has('kustomize') || one.has('directory'),
-  );
-  // Argo CD decides for each folder, and reads no subfolders of a plain one.
-  const content =
-    spec.content?.type === 'kustomize' && !hasTool
-      ? { ...spec.content, type: 'auto', exclude: ['*/*'] }
-      : withWholeImages(spec.content, placeholders);
+  const content = withWholeImages(spec.content, placeholders);
   const { helm } = spec.content ?? {};
   const ofValues = helm?.valuesSource && {
     helm: { ...helm, valuesSource: withAnyRevision(helm.valuesSource, placeholders) },

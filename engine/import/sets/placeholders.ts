@@ -50,7 +50,16 @@ export class Placeholders {
   }
 
   /** A placeholder may stand for several folders, so `..` and a leading `/` can only be resolved once it is filled in. */
-  fromRoot(folder: string, file: string): string {
+  fromRoot(folder: string | undefined, file: string): string {
+    // If it is empty, the path would begin with a slash.
+    const [, root, rest] = /^(\$[^/]+\/|\/)(zq\d+qz.*)$/s.exec(file) ?? [];
+    if (root !== undefined && rest !== undefined) {
+      const [, fixed = rest, pattern = ''] = /^([^*?[]*)(\/[^/]*[*?[].*)$/s.exec(rest) ?? [];
+      return /[*?[]/.test(fixed)
+        ? file
+        : root + this.word(`cleanPath(${this.celOf(`./${fixed}`)})`) + pattern;
+    }
+    if (folder === undefined) return file;
     const text = this.textOf(`${folder}/${file}`);
     if (/^zq\d+qz$/.test(file)) {
       const own = this.celOf(file);

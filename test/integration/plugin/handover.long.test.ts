@@ -16,6 +16,7 @@ import { deploymentIn, sourceOf } from '../../support/wavedObjects.ts';
 import { condition, documents, useReleases } from '../controller/fixture.ts';
 import { useConvoy } from './plugin.ts';
 import { LONG_ONLY } from '../../support/size.ts';
+import { tarGzOf } from '../../support/archive.ts';
 
 // The real helm installs its release. The controllers of Argo CD and Flux do not run: their objects, field managers and labels are set here.
 
@@ -276,3 +277,80 @@ test.each([{}, { creationTimestamp: null }])(
     expect(await uid()).toBe(before);
   },
 );
+
+/** @returns the URL of a repository with a chart for each template */
+async function serveCharts(templates: Record<string, string>): Promise<string> {
+  const server = await FileServer.start();
+  const entries = Object.entries(templates).map(([name, content]) => {
+    const chart = { path: `${name}/Chart.yaml`, content: `{apiVersion: v2, name: ${name}, version: 1.0.0}` };
+    server.files.set(`/${name}.tgz`, tarGzOf([chart, { path: `${name}/templates/a.yaml`, content }]));
+    return [name, [{ name, version: '1.0.0', urls: [`${name}.tgz`] }]] as const;
+  });
+  server.files.set('/index.yaml', stringify({ entries: Object.fromEntries(entries) }));
+  return server.url;
+}
+
+test('--verify compares the Releases of a set with its Applications, source by source', async () => {
+  const { namespace } = releases;
+  const templates = { web: configMapYaml('web', { a: 'b' }), db: configMapYaml('db', { a: 'b' }) };
+  const [charts, repoURL] = [Object.keys(templates), await serveCharts(templates)];
+  await apply(documents(...Object.values(templates)), '--field-manager=argocd-controller');
+  const argo = { apiVersion: 'argoproj.io/v1alpha1' };
+  const spec = {
+    destination: { name: 'in-cluster', namespace },
+    sources: charts.map((chart) => ({ repoURL, chart, targetRevision: '1.0.0' })),
+  };
+  const create = (name: string) => {
+    const ownerReferences = [{ ...argo, kind: 'ApplicationSet', name: 'all', uid: 'all' }];
+    const resources = charts.map((one) => ({ kind: 'ConfigMap', namespace, name: one }));
+    return apply(
+      stringify({
+        ...argo,
+        kind: 'Application',
+        metadata: { name, ownerReferences },
+        spec,
+        status: { resources },
+      }),
+    );
+  };
+  const stdin = stringify({
+    ...{ ...argo, kind: 'ApplicationSet', metadata: { name: 'all', namespace } },
+    spec: {
+      generators: [{ list: { elements: [{ name: 'shop' }] } }],
+      template: { metadata: { name: '{{name}}' }, spec },
+    },
+  });
+  const verify = async () => (await convoy(['import', '-f', '-', '--sets', '--verify'], { stdin })).stderr;
+
+  await create('shop');
+  expect(await verify()).toContain('2 ReleaseSets: 2 ready, 0 to edit;');
+  await apply(configMapYaml('db', { a: 'c' }), '--field-manager=argocd-controller');
+  expect(await verify()).toMatch(
+    /Release shop: ConfigMap db in \S+ would change: \/data\/a.*1 ready, 1 to edit/s,
+  );
+  await create('forgotten');
+  expect(await verify()).toContain('it makes no Release for the Applications forgotten');
+});
+
+test('The chart of a kustomization is fetched, and sees the cluster as under Argo CD', async () => {
+  const template = configMapYaml('web', {
+    a: `{{ .Values.a }} {{ .Capabilities.APIVersions.Has \`${API_VERSION}\` }}`,
+  });
+  const url = await serveCharts({ web: template });
+  const helmCharts = [{ name: 'web', repo: url, version: '1.0.0', valuesInline: { a: 'b' } }];
+  const repository = await Repository.create();
+  await repository.commit({ 'kustomization.yaml': stringify({ namePrefix: 'live-', helmCharts }) });
+  await releases.create({
+    source: { git: (await serveRepository(releases, repository)).git },
+    content: { type: 'kustomize', compatibility: ['ArgoCD'], leaveOut: ['ArgoCD'], remotes: [{ url }] },
+    syncPolicy: { prune: { orphaned: true } },
+  });
+  await releases.ready('Applied');
+  expect(await releases.dataOf('live-web')).toEqual({ a: 'b true' });
+
+  // Only a Release without objects may be empty.
+  await repository.commit({ 'kustomization.yaml': 'resources: []' });
+  await convoy(['release', 'sync', 'app', '-n', releases.namespace]);
+  await releases.ready('RenderFailed');
+  expect(await releases.dataOf('live-web')).toEqual({ a: 'b true' });
+});

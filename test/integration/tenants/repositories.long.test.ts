@@ -32,7 +32,7 @@ test.each([
   ['an absolute path', 'configMapGenerator: [{name: a, files: [/etc/hostname]}]', /\/etc\/hostname/],
   ['a path above the source', 'resources: [../../other/a.yaml]', /\.\.\/other\/a\.yaml/],
   ['a base that remotes does not list', 'resources: ["https://127.0.0.1:1/a/b.git//c"]', /content\.remotes/],
-  ['a plugin', 'helmCharts: [{name: a}]', /type: helm/],
+  ['an argument for helm', 'helmCharts: [{name: a, releaseName: --post-renderer=sh}]', /releaseName/],
 ])('a kustomization cannot read through %s', async (what, text, why) => {
   const name = what.replaceAll(' ', '-');
   await platform.mallory.must('POST', `/api/v1/namespaces/${platform.home}/configmaps`, {

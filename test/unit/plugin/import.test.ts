@@ -1,94 +1,8 @@
-import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { Readable } from 'node:stream';
-import { beforeAll, expect, test } from 'vitest';
-import { parseAllDocuments, stringify } from 'yaml';
-import type { KubeObject } from '../../../api/object.ts';
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
 import type { Release } from '../../../api/release.ts';
 import { parseYaml } from '../../../engine/yaml/yaml.ts';
-import { processIo } from '../../../plugin/cli/io.ts';
-import { run } from '../../../plugin/run.ts';
-import { ensurePrograms } from '../../../tools/programs/go.ts';
-import { testFolder } from '../../sources/standIn.ts';
-
-beforeAll(async () => {
-  const programs = await ensurePrograms('render', (line) => console.log(line));
-  process.env['PATH'] = `${programs}:${process.env['PATH'] ?? ''}`;
-});
-
-async function convoy(...args: string[]) {
-  const said = { stdout: '', stderr: '' };
-  const sink = (name: keyof typeof said) => ({
-    isTTY: false,
-    columns: undefined,
-    rows: undefined,
-    write: (text: string) => void (said[name] += text),
-  });
-  const code = await run(args, {
-    ...processIo(),
-    stdin: Readable.from([]),
-    stdout: sink('stdout'),
-    stderr: sink('stderr'),
-  });
-  const objects = parseAllDocuments(said.stdout).flatMap((one) => (one.toJS() as KubeObject | null) ?? []);
-  return { ...said, code, objects };
-}
-
-const flux = (group: string, kind: string, name: string, spec: string) =>
-  `---\napiVersion: ${group}.toolkit.fluxcd.io/v1\nkind: ${kind}\nmetadata: {name: ${name}, namespace: flux-system}\nspec: {${spec}}\n`;
-const REPO = 'sourceRef: {kind: GitRepository, name: flux-system}';
-const ks = (name: string, more = '') =>
-  flux('kustomize', 'Kustomization', name, `path: ./${name}, ${REPO}, ${more}`);
-const hr = (name: string, more = '', chart = '') =>
-  flux('helm', 'HelmRelease', name, `chart: {spec: {chart: chart, ${REPO}, ${chart}}}, ${more}`);
-const git = (name: string, path: string) =>
-  flux('source', 'GitRepository', name, `url: "https://git.example/${path}"`);
-const map = (name: string, data = '') =>
-  `---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: flux-system}\ndata: {${data}}\n`;
-const app = (source: string) =>
-  `apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web, namespace: argocd}\nspec: {source: {repoURL: "https://git.example/team/repo", ${source}}}`;
-const pod = (image: string) =>
-  `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: "${image}"}, {name: proxy, image: proxy}]}}`;
-const CHART = {
-  'chart/Chart.yaml': '{apiVersion: v2, name: chart, version: 1.0.0}',
-  'chart/values.yaml': '{a: default, b: default}',
-  'chart/templates/all.yaml': map('web', 'values: {{ toJson .Values | quote }}'),
-};
-
-/** Imports the folder `cluster` of a checkout with these files. */
-async function imported(files: Record<string, string>, ...flags: string[]) {
-  const root = await testFolder();
-  const put = async (more: Record<string, string>) => {
-    for (const [path, text] of Object.entries(more)) {
-      await mkdir(dirname(join(root, path)), { recursive: true });
-      await writeFile(join(root, path), text);
-    }
-  };
-  await put({ 'cluster/source.yaml': git('flux-system', 'team/repo'), '.git/config': '', ...files });
-  const result = await convoy(
-    'import',
-    '-f',
-    join(root, 'cluster'),
-    ...flags.map((flag) => flag.replace('ROOT', root)),
-  );
-  const releases = new Map((result.objects as Release[]).map((one) => [one.metadata.name, one]));
-  const render = async (name: string) => {
-    await put({ 'release.yaml': stringify(releases.get(name)) });
-    return await convoy('render', '-f', join(root, 'release.yaml'), '-f', root);
-  };
-  const valuesOf = async (name: string): Promise<unknown> =>
-    JSON.parse(((await render(name)).objects[0]?.['data'] as { values: string }).values);
-  const awaitedBy = (name: string) => releases.get(name)?.spec.syncPolicy?.dependsOn?.map((one) => one.name);
-  return {
-    ...result,
-    releases,
-    put,
-    render,
-    valuesOf,
-    awaitedBy,
-    summary: result.stderr.trim().split('\n').at(-1),
-  };
-}
+import { flux, REPO, ks, hr, git, map, app, pod, CHART, imported } from './importedCheckout.ts';
 
 const WITH_HOST = { 'apps/web.yaml': hr('web', 'values: {host: "a${HOST}"}') };
 
@@ -120,9 +34,9 @@ test.for([
       'maps/all.yaml': maps,
       'given.yaml': map('a', 'HOST: -given'),
     };
-    const { releases, summary } = await imported({ ...files, ...WITH_HOST }, ...flags);
+    const { releases, stderr } = await imported({ ...files, ...WITH_HOST }, ...flags);
     expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ host });
-    expect(summary).toContain(`${edits} to edit`);
+    expect(stderr.match(/HelmRelease web .*needs an edit/g) ?? []).toHaveLength(edits);
   },
 );
 
@@ -188,7 +102,7 @@ test.for([
   [
     'beside a remote base',
     { 'apps/kustomization.yaml': 'resources: [web.yaml, "https://git.example/a/b//c"]' },
-    '2 Releases: 2 ready, 0 to edit; 0 not imported',
+    '2 Releases: 0 ready, 0 to edit, 2 not checked; 0 not imported',
   ],
   [
     'in a folder that cannot be built',
@@ -204,12 +118,12 @@ test.for([
         ks('apps').replace(REPO, REPO.replace('flux-system', 'other')),
       'self/a.yaml': map('a'),
     },
-    '2 Releases: 2 ready, 0 to edit; 0 not imported',
+    '2 Releases: 1 ready, 0 to edit, 1 not checked; 0 not imported',
   ],
   [
     'in a template',
     { 'cluster/template.yaml': hr('{{ .name }}: {{') },
-    '2 Releases: 2 ready, 0 to edit; 1 not imported',
+    '2 Releases: 1 ready, 0 to edit, 1 not checked; 1 not imported',
   ],
 ] as const)('A HelmRelease %s is imported or counted, and --strict fails', async ([, files, counts]) => {
   const { summary, code } = await imported(
@@ -319,14 +233,19 @@ test.for([
   ],
   ['a folder', ks('web'), { 'web/.gitkeep': '', 'web/README.md': 'none' }],
   ['a chart', hr('web'), { ...CHART, 'chart/templates/all.yaml': '{{ if false }}a{{ end }}' }],
-] as const)('If %s has no objects left, the error names allow-empty', async ([, object, files]) => {
-  const { render, releases } = await imported({ 'cluster/all.yaml': object, ...files });
-  expect((await render('web')).stderr).toContain('allow-empty');
-  Object.assign(releases.get('web')?.metadata ?? {}, {
-    annotations: { 'convoy.kumodo.io/allow-empty': 'true' },
-  });
-  expect(await render('web')).toMatchObject({ code: 0, objects: [] });
-});
+] as const)(
+  'If %s has no objects left, only a Release that is not imported needs allow-empty',
+  async ([, object, files]) => {
+    const { render, releases } = await imported({ 'cluster/all.yaml': object, ...files });
+    expect((await render('web')).code).toBe(0);
+    delete releases.get('web')?.spec.content?.leaveOut;
+    expect((await render('web')).stderr).toContain('allow-empty');
+    Object.assign(releases.get('web')?.metadata ?? {}, {
+      annotations: { 'convoy.kumodo.io/allow-empty': 'true' },
+    });
+    expect(await render('web')).toMatchObject({ code: 0, objects: [] });
+  },
+);
 
 test('An Application has its variables, patterns and parameters, and follows .argocd-source.yaml', async () => {
   const helm =
@@ -471,14 +390,14 @@ test('A default of Flux may have spaces where kustomize breaks the line, and a v
   });
 });
 
-test('An Application of Applications leaves them out, and those that are not in the input are counted', async () => {
+test('An Application of Applications leaves them out, and those that are not in the input are imported', async () => {
   const { render, summary } = await imported({
     'cluster/app.yaml': app('path: apps, directory: {recurse: false}'),
     ...{ 'apps/kustomization.yaml': 'resources: [child.yaml, a.yaml]', 'apps/a.yaml': map('a') },
     'apps/child.yaml': app('path: child').replace('name: web', 'name: child'),
   });
   expect((await render('web')).objects.map(({ kind }) => kind)).toEqual(['ConfigMap']);
-  expect(summary).toBe('1 Release: 1 ready, 0 to edit; 1 not imported');
+  expect(summary).toBe('2 Releases: 1 ready, 0 to edit, 1 not checked; 0 not imported');
 });
 
 test('A secret variable is also hidden where a HelmRelease uses it', async () => {
@@ -495,7 +414,7 @@ test('A secret variable is also hidden where a HelmRelease uses it', async () =>
 });
 
 test.for([
-  ['a.example\\n', '2 Releases: 2 ready, 0 to edit; 0 not imported'],
+  ['a.example\\n', '2 Releases: 1 ready, 0 to edit, 1 not checked; 0 not imported'],
   ['a: b: c', '1 Release: 1 ready, 0 to edit; 1 not imported'],
 ])('A HelmRelease with the variable "%s" of a ConfigMap is imported or counted', async ([host, counts]) => {
   const { summary } = await imported({
@@ -537,7 +456,7 @@ test.for([
     'cluster/all.yaml': ks('apps', patches),
     'apps/all.yaml': hr('web') + map('a', 'b: c'),
   });
-  expect(summary).toContain('2 ready');
+  expect(summary).toContain('0 to edit');
   expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ a: 'patched' });
   expect((await render('apps')).objects).toMatchObject([{ data: { b: 'patched' } }]);
 });
@@ -553,7 +472,7 @@ patches: [{target: {kind: HelmRelease}, patch: "- {op: add, path: /spec/values, 
 
 test('In a whole repository, a HelmRelease is as its overlay makes it, and one that nothing applies is as written', async () => {
   const { summary, releases } = await imported({ ...WHOLE, 'cluster/unused/a.yaml': hr('unused') });
-  expect(summary).toBe('3 Releases: 3 ready, 0 to edit; 0 not imported');
+  expect(summary).toBe('3 Releases: 1 ready, 0 to edit, 2 not checked; 0 not imported');
   expect(releases.get('web')).toMatchObject({
     metadata: { namespace: 'production' },
     spec: { content: { helm: { values: { a: 1 } } } },
@@ -652,13 +571,13 @@ test.for([
   'Of a %s and a %s, the later has the variable: %s',
   async ([first, second, data, host, edits]) => {
     const postBuild = `postBuild: {substituteFrom: [{kind: ${first}, name: a}, {kind: ${second}, name: a}]}`;
-    const { releases, summary } = await imported({
+    const { releases, stderr } = await imported({
       'cluster/all.yaml': ks('apps', postBuild) + ks('secrets') + map('a', 'HOST: -map'),
       'secrets/a.yaml': map('a').replace('ConfigMap', 'Secret').replace('data: {}', data),
       ...WITH_HOST,
     });
     expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ host });
-    expect(summary).toContain(`${edits} to edit`);
+    expect(stderr.match(/HelmRelease web .*needs an edit/g) ?? []).toHaveLength(edits);
   },
 );
 

@@ -188,7 +188,7 @@ test('A failure of all elements of an ApplicationSet is printed once', async () 
     kind: 'ApplicationSet',
     spec: {
       generators: [{ list: { elements: [{ e: 'A' }, { e: 'B' }] } }],
-      template: { metadata: { name: '{{.e | lower}}' }, spec: application({}).spec },
+      template: { metadata: { name: 'web' }, spec: { source: { plugin: {} } } },
     },
   });
   expect(text.match(/Not imported/g)).toHaveLength(1);

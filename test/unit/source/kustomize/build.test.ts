@@ -71,7 +71,7 @@ test.each<[Texts, Content, string]>([
   [{}, { path: '../app' }, 'spec.content.path: "../app" is not in the source, but outside of it'],
   [{}, { path: 'missing' }, 'missing: the folder has no kustomization.yaml'],
   [{ 'tls/kustomization.yaml': { resources: ['../app'] } }, {}, 'it refers to itself: app → tls → app'],
-  [{ 'app/kustomization.yaml': { helmCharts: [{ name: 'a' }] } }, {}, 'content.type: helm, and mutations'],
+  [{ 'app/kustomization.yaml': { helmCharts: [{ name: 'a' }] } }, {}, 'the source has no chart in charts/a'],
 ])('The files %j with the content %j are refused', async (files, content, message) => {
   await expect(built({ ...FILES, ...files }, { path: 'app', ...content })).rejects.toThrow(message);
 });

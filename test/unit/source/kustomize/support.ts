@@ -36,7 +36,7 @@ export async function builtByKustomize(texts: Texts, path: string): Promise<stri
     await mkdir(dirname(join(cwd, file.path)), { recursive: true });
     await writeFile(join(cwd, file.path), file.content);
   }
-  const args = ['build', '--load-restrictor', 'LoadRestrictionsNone', path];
+  const args = ['build', '--enable-helm', '--load-restrictor', 'LoadRestrictionsNone', path];
   return (await promisify(execFile)('kustomize', args, { cwd })).stdout;
 }
 

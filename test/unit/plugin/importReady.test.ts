@@ -1,0 +1,192 @@
+import { expect, test } from 'vitest';
+import type { ReleaseSet } from '../../../api/set.ts';
+import { CHART, hr, imported, ks, map } from './importedCheckout.ts';
+
+const repoURL = 'https://git.example/team/repo';
+const ORIGIN = { '.git/config': `[remote "origin"]\nurl = ${repoURL}`, '.git/HEAD': 'ref: refs/heads/main' };
+const specOf = (...sources: object[]) => ({
+  project: 'default',
+  destination: { name: 'in-cluster', namespace: 'apps' },
+  syncPolicy: { automated: { selfHeal: true } },
+  sources: sources.map((source) => ({ repoURL, ...source })),
+});
+const argo = (kind: string, name: string, fields: object, wave?: number) => {
+  const annotations = wave === undefined ? {} : { 'argocd.argoproj.io/sync-wave': String(wave) };
+  const metadata = { name, namespace: 'argocd', annotations };
+  return `---\n${JSON.stringify({ apiVersion: 'argoproj.io/v1alpha1', kind, metadata, ...fields })}\n`;
+};
+const app = (name: string, source: object = {}, wave?: number) =>
+  argo('Application', name, { spec: specOf({ path: name, ...source }) }, wave);
+const setOf = (generator: object, ...sources: object[]) =>
+  argo('ApplicationSet', 'all', {
+    spec: {
+      generators: [generator],
+      template: { metadata: { name: '{{path.basename}}' }, spec: specOf(...sources) },
+    },
+  });
+const [READY, EDIT, UNCHECKED] = [
+  '1 ready, 0 to edit;',
+  '0 ready, 1 to edit;',
+  '0 ready, 0 to edit, 1 not checked;',
+];
+const chartWith = (template: string) => ({
+  'apps/web/Chart.yaml': CHART['chart/Chart.yaml'],
+  'apps/web/templates/a.yaml': template,
+});
+const PLUGIN = argo('ConfigManagementPlugin', 'cue', { spec: { discover: { fileName: './*.cue' } } });
+
+const CONTENTS: [what: string, files: Record<string, string>, result: string, says: string][] = [
+  ['plain files', { 'apps/web/a.yaml': map('a') }, READY, ''],
+  ['an empty overlay', { 'apps/web/kustomization.yaml': 'resources: []' }, READY, 'applies nothing'],
+  ['a chart that fails', chartWith('{{ required "set a" .Values.a }}'), EDIT, 'set a'],
+  [
+    'a chart that needs its cluster',
+    chartWith('{{ (lookup "v1" "Secret" "a" "b").data.c }}'),
+    UNCHECKED,
+    'without the cluster',
+  ],
+  ['a placeholder', { 'apps/web/a.yaml': map('a', 'b: "<path:kv/db#password>"') }, EDIT, 'placeholder'],
+  [
+    'files for a plugin',
+    { 'apps/web/a.yaml': map('a'), 'apps/web/a.cue': '', 'cluster/cue.yaml': PLUGIN },
+    EDIT,
+    'plugin cue',
+  ],
+  [
+    'a remote base',
+    { 'apps/web/kustomization.yaml': 'resources: ["https://git.example/a/b.git//c"]' },
+    UNCHECKED,
+    'url: https://git.example/a/b',
+  ],
+  [
+    'a remote chart',
+    { 'apps/web/kustomization.yaml': 'helmCharts: [{name: a, repo: "https://charts.example/b"}]' },
+    UNCHECKED,
+    'url: https://charts.example/b',
+  ],
+];
+
+test.each(CONTENTS)('Applications and sets get the same result for %s', async (_, files, result, says) => {
+  const set = setOf({ git: { repoURL, directories: [{ path: 'apps/*' }] } }, { path: '{{path}}' });
+  for (const [kind, text] of Object.entries({ Release: app('web', { path: 'apps/web' }), ReleaseSet: set })) {
+    const { summary, stdout } = await imported({ ...ORIGIN, ...files, 'cluster/a.yaml': text });
+    expect(summary, stdout).toContain(`1 ${kind}: ${result}`);
+    expect(stdout).toContain(says);
+  }
+});
+
+test.each([
+  ['another repository', app('web', { repoURL: `${repoURL}2`, path: 'other' }), UNCHECKED, 'type: auto'],
+  ['another revision', app('web', { targetRevision: 'v1.0.0' }), UNCHECKED, 'not at v1.0.0'],
+  ['a missing folder', app('gone'), EDIT, 'no folder gone'],
+  ['ssh without a key', app('web', { repoURL: 'git@git.example:team/repo.git' }), EDIT, 'needs a key'],
+  [
+    'a discovered plugin',
+    argo('Application', 'web', { spec: specOf({ path: 'web' }), status: { sourceTypes: ['Plugin'] } }),
+    '1 not imported',
+    'discovered',
+  ],
+])('An Application with %s is not ready', async (_, text, result, says) => {
+  const { summary, stdout } = await imported({ ...ORIGIN, 'web/a.yaml': map('a'), 'cluster/a.yaml': text });
+  expect(summary).toContain(result);
+  expect(stdout).toContain(says);
+});
+
+test('A step copies the key of a repository, and the output does not have it', async () => {
+  const secret = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: {
+      name: 'git',
+      namespace: 'argocd',
+      labels: { 'argocd.argoproj.io/secret-type': 'repo-creds' },
+    },
+    stringData: { url: 'git@git.example:team', sshPrivateKey: 'the-key' },
+  };
+  const { releases, stdout } = await imported({
+    'cluster/a.yaml': app('web', { repoURL: 'git@git.example:team/repo.git' }),
+    'cluster/secret.yaml': JSON.stringify(secret),
+  });
+  expect(releases.get('web')?.spec.source.git?.secretRef).toEqual({ name: 'git-login' });
+  expect(stdout).toContain('| kubectl -n apps create secret generic git-login');
+  expect(stdout).not.toContain('the-key');
+});
+
+test('The children of a chart are imported, in the order of their waves', async () => {
+  const { summary, awaitedBy } = await imported({
+    'cluster/root.yaml': app('root'),
+    'root/Chart.yaml': CHART['chart/Chart.yaml'],
+    'root/templates/all.yaml': app('root') + app('crds', {}, -2) + app('infra', {}, -1) + app('shop'),
+    'infra/all.yaml': app('dns') + app('ingress', {}, 1),
+    ...Object.fromEntries(['crds', 'shop', 'dns', 'ingress'].map((name) => [`${name}/a.yaml`, map(name)])),
+  });
+  expect(summary).toBe('6 Releases: 6 ready, 0 to edit; 0 not imported');
+  expect(['root', 'crds', 'dns', 'ingress', 'shop'].map(awaitedBy)).toEqual([
+    undefined,
+    undefined,
+    ['crds'],
+    ['dns', 'crds'],
+    ['infra', 'dns', 'ingress'],
+  ]);
+});
+
+test('The HelmReleases that a chart makes are imported', async () => {
+  const { summary, valuesOf } = await imported({
+    ...CHART,
+    'cluster/a.yaml': hr('all', 'values: {a: given}').replace('chart: chart', 'chart: all'),
+    'all/Chart.yaml': CHART['chart/Chart.yaml'],
+    'all/templates/a.yaml': hr('web', 'values: {a: "{{ .Values.a }}"}'),
+  });
+  expect(summary).toContain('2 ready');
+  expect(await valuesOf('web')).toEqual({ a: 'given', b: 'default' });
+});
+
+test.each([
+  ['other', { path: 'chart' }, '2 ready, 0 to edit; 0 not'],
+  ['web', { path: 'chart' }, '1 ready, 1 to edit; 0 not'],
+  ['other', { path: 'chart', plugin: { name: 'cue' } }, '0 ready, 1 to edit; 1 not'],
+])('Each source becomes a Release: the ConfigMap %s beside %j', async (name, second, result) => {
+  const { summary, releases } = await imported({
+    ...CHART,
+    'plain/a.yaml': map(name),
+    'cluster/a.yaml': argo('Application', 'shop', { spec: specOf({ path: 'plain' }, second) }),
+  });
+  expect(summary).toContain(result);
+  expect(releases.get('shop-source2')?.spec.content?.helm?.releaseName).toBe(
+    'plugin' in second ? undefined : 'shop',
+  );
+});
+
+test.each(['prod.yaml', 'prod*.yaml'])('An empty placeholder before %s stands for the root', async (file) => {
+  const { summary, objects, stdout } = await imported({
+    ...ORIGIN,
+    ...chartWith(map('a', 'size: {{ required "no size" .Values.size }}')),
+    'prod.yaml': 'size: large',
+    'plain/a.yaml': map('b'),
+    'sites/one/site.yaml': 'base: ""',
+    'cluster/a.yaml': setOf(
+      { git: { repoURL, files: [{ path: 'sites/one/site.yaml' }] } },
+      { path: 'plain', ref: 'values' },
+      { path: 'apps/web', helm: { valueFiles: [`$values/{{base}}/${file}`] } },
+    ),
+  });
+  expect(summary, stdout).toContain('2 ReleaseSets: 2 ready');
+  expect((objects as ReleaseSet[]).map(({ metadata }) => metadata.name)).toEqual(['all', 'all-source2']);
+});
+
+test('What a build writes into a HelmRelease gets a stable name, or a comment', async () => {
+  const { releases, stderr, valuesOf } = await imported({
+    ...CHART,
+    'cluster/a.yaml':
+      ks('apps', 'postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}') +
+      map('settings', 'TAG: v1-2456789bcd'),
+    'apps/web.yaml': hr('web', 'values: {a: env, b: "${TAG}"}'),
+    'apps/names.yaml':
+      'nameReference: [{kind: ConfigMap, fieldSpecs: [{kind: HelmRelease, path: spec/values/a}]}]',
+    'apps/kustomization.yaml':
+      '{namespace: flux-system, resources: [web.yaml], configurations: [names.yaml], configMapGenerator: [{name: env, literals: [A=b]}]}',
+  });
+  expect(await valuesOf('web')).toEqual({ a: 'env', b: 'v1-2456789bcd' });
+  expect(releases.get('apps')?.spec.content?.stableNames).toEqual(['env']);
+  expect(stderr).toContain('no longer reaches it: TAG');
+});
