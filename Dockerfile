@@ -12,6 +12,8 @@ FROM --platform=$BUILDPLATFORM ${NODE_IMAGE} AS node
 FROM --platform=$BUILDPLATFORM ${GO_IMAGE} AS source
 COPY --from=node /usr/local/bin /usr/local/bin
 COPY --from=node /usr/local/lib/node_modules /usr/local/lib/node_modules
+# The Node of the image needs this library, and a small base lacks it.
+RUN dpkg --status libatomic1 >/dev/null 2>&1 || { apt-get update && apt-get install --yes libatomic1; }
 WORKDIR /source
 COPY . .
 RUN make install

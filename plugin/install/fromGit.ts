@@ -13,7 +13,7 @@ import { hasCredentials } from '../../engine/source/gitUrl.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { serverVersion } from '../../kube/serverVersion.ts';
 import { isAlreadyExists, unless, unlessGone } from '../../kube/transport/errors.ts';
-import { review } from '../apply/check.ts';
+import { reviewRelease } from '../../engine/admission/review.ts';
 import { textOf } from '../cli/io.ts';
 import { bring, type Change, requireVersion } from './bring.ts';
 import { findPrograms } from './deployments.ts';
@@ -74,7 +74,12 @@ async function bootstrap(change: Change, files: GitFiles, place: Place): Promise
     rootRelease(namespace, defined({ url: place.url, branch: flags.branch, secretRef }), place.path);
   const live = await client.get<Release>(RESOURCES.Release, root.metadata).catch(unlessGone);
   refuseOtherRoot(root, live, { ...place, branch: flags.branch });
-  await review({ release: root });
+  const { problems } = await reviewRelease(root, namespace);
+  if (problems.length > 0)
+    throw new CliProblem('the root Release would be invalid, so nothing was changed', {
+      why: problems,
+      hints: ['correct --from-git, --path and --branch, or root.yaml'],
+    });
   const login = await loginOf(client, root, flags.gitLogin);
   requireVersion(await serverVersion(session.transport));
 
