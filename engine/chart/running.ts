@@ -115,7 +115,8 @@ function byId(objects: readonly KubeObject[], namespace: string): Map<string, Ku
 /** CRDs are large and shared. Annotations that are no texts are reported by the render. */
 function templatedIn(texts: Texts): KubeObject[] {
   const objects = objectsIn(texts.filter(({ path }) => !isInCrds(path))).filter((one) => !isDefinition(one));
-  return objects.map(({ status: _, metadata, ...rest }) => {
+  return objects.map((object) => {
+    const { status: _, metadata, ...rest } = object;
     const given = Object.entries(isMap(metadata.annotations) ? metadata.annotations : {});
     const annotations = Object.fromEntries(given.filter(([, text]) => typeof text === 'string'));
     return { ...rest, metadata: { ...metadata, annotations } };

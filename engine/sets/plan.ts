@@ -172,8 +172,9 @@ function named(
     .flatMap((version) => revisions.get(version) ?? [])
     .find(({ version, releases }) => !taken.includes(version) && hasSameContents(releases, content));
   const used = new Set([...taken, ...(fleet?.status?.completedVersions ?? [])]);
-  let revision = same ?? revisionOf(content, origin);
-  for (let count = 2; same === undefined && used.has(revision.version); count++)
+  if (same !== undefined) return same;
+  let revision = revisionOf(content, origin);
+  for (let count = 2; used.has(revision.version); count++)
     revision = revisionOf(content, `${origin.slice(0, 90)}_${count}`);
   return revision;
 }

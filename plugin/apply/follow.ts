@@ -58,18 +58,22 @@ export async function followRollouts(
       throw new Unanswered(scope.namespace ?? session.namespace);
     return withoutHopeless(views);
   };
-  return await followReleases(session, scope, { bell, signal, warn: warnTo(io) }, (followed) =>
-    showProgress(call, {
-      changed: followed.changed,
-      look: (now) => look(followed, now.getTime()),
-      frame: (views, page) => joinSections(views.map((view) => frameOf(view, page))),
-      width: LOG_WIDTH,
-      lines: linesOf,
-      tellsGone: false,
-      isOver: (views) => views.every(({ state }) => isOver(state)),
-      isTimed: true,
-    }).finally(() => Promise.all(rollouts.map(({ causes }) => causes.stop()))),
-  );
+  return await followReleases(session, scope, { bell, signal, warn: warnTo(io) }, async (followed) => {
+    try {
+      return await showProgress(call, {
+        changed: followed.changed,
+        look: (now) => look(followed, now.getTime()),
+        frame: (views, page) => joinSections(views.map((view) => frameOf(view, page))),
+        width: LOG_WIDTH,
+        lines: linesOf,
+        tellsGone: false,
+        isOver: (views) => views.every(({ state }) => isOver(state)),
+        isTimed: true,
+      });
+    } finally {
+      await Promise.all(rollouts.map(({ causes }) => causes.stop()));
+    }
+  });
 }
 
 function frameOf({ causes = [], ...view }: SyncView, page: Page): string[] {

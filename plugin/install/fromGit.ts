@@ -13,7 +13,7 @@ import { hasCredentials } from '../../engine/source/gitUrl.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { serverVersion } from '../../kube/serverVersion.ts';
 import { isAlreadyExists, unless, unlessGone } from '../../kube/transport/errors.ts';
-import { reviewRelease } from '../../engine/admission/review.ts';
+import { reviewRelease } from '../../engine/admission/release.ts';
 import { textOf } from '../cli/io.ts';
 import { bring, type Change, requireVersion } from './bring.ts';
 import { findPrograms } from './deployments.ts';

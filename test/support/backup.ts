@@ -2,7 +2,8 @@ import type { KubeObject } from '../../api/object.ts';
 import type { ControlPlane } from '../controlplane/controlPlane.ts';
 
 /** An object as Velero creates it by default: without its UID, its owners and its status. */
-export function asRestored({ metadata, status: _, ...rest }: KubeObject): KubeObject {
+export function asRestored(object: KubeObject): KubeObject {
+  const { metadata, status: _, ...rest } = object;
   const { name, namespace, annotations, finalizers } = metadata;
   const labels = { ...metadata.labels, 'velero.io/restore-name': 'drill' };
   return { ...rest, metadata: { name, namespace, labels, annotations, finalizers } } as KubeObject;

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import type { Release } from '../../../api/release.ts';
 import { parseYaml } from '../../../engine/yaml/yaml.ts';
 import { flux, REPO, ks, hr, git, map, app, pod, CHART, imported } from './importedCheckout.ts';
 
