@@ -36,7 +36,12 @@ export function needsPlan(scene: Scene, ledger: Ledger, { due, canary }: Turns):
   if (course === 'Completed') return due.length > 0 || isOutdated(scene, ledger, plan);
   const own = changes.filter((change) => change.plan === plan.version && change.goesBack !== true);
   if (own.length !== plan.changes || due.some(({ change }) => change.isRetried === true)) return true;
-  const [planned, first] = [new Set(plan.releases), new Set(canary)];
+  // A deleted Release without good content only returns with a plan that creates it.
+  const planned = new Set([
+    ...plan.created,
+    ...plan.releases.filter((name) => scene.live.has(name) || ledger.good.has(name)),
+  ]);
+  const first = new Set(canary);
   const hasNewCanary = ({ change, releases }: Turn): boolean =>
     change.kind === 'Content' &&
     change.hasPassedCanary !== true &&
