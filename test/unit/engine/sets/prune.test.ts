@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { APPROVE_PRUNE } from '../../../../api/annotations.ts';
 import type { Release } from '../../../../api/release.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { decidePrune } from '../../../../engine/sets/prune.ts';
@@ -65,5 +66,50 @@ test.for([
     );
     const heldBy = pruning(set, members, orphan).heirs.get('old');
     expect(heldBy).toEqual(expected);
+  },
+);
+
+const AT = new Date(0).toISOString();
+const RECORDED = [{ at: AT, uids: ['1'], isPending: true }];
+const USED_UP = [{ at: AT, uids: ['2'] }];
+
+test.for<
+  [
+    string,
+    {
+      orphaned?: boolean;
+      prunes?: object[];
+      hasTurn?: boolean;
+      heir?: string;
+      unread?: string[];
+      approval?: string;
+    },
+    string,
+  ]
+>([
+  ['a recorded deletion', { prunes: RECORDED }, 'deleted'],
+  ['no prune.orphaned', { prunes: RECORDED, orphaned: false }, 'kept'],
+  ['a deletion that the stored status lacks', {}, 'kept'],
+  ['a rollout that has not come to it', { prunes: RECORDED, hasTurn: false }, 'kept'],
+  ['a new Release that does not exist yet', { prunes: RECORDED, heir: 'new' }, 'kept'],
+  ['a path that a generator cannot read', { unread: ['apps/old'] }, 'unapproved'],
+  ['another deletion in this hour', { prunes: USED_UP }, 'unapproved'],
+  ['an approval of other deletions', { prunes: USED_UP, approval: 'other' }, 'unapproved'],
+])(
+  'An orphan with %s',
+  ([, { orphaned = true, prunes, hasTurn = true, heir, unread, approval }, expected]) => {
+    const set = {
+      metadata: { name: 'all', annotations: { [APPROVE_PRUNE]: approval } },
+      spec: { prune: { orphaned, max: 1 } },
+      status: { prunes },
+    } as unknown as ReleaseSet;
+    const release = (name: string) => ({ metadata: { name, uid: '1' }, spec: { source: {} } }) as Release;
+    const releases = new Map(heir === undefined ? [] : [[heir, release(heir)]]);
+    const latest = { releases, origins: new Map(), unread: unread ?? [] };
+    const { deletions, unapproved } = decidePrune(
+      { set, latest, members: [], orphans: [release('old')], now: new Date(0) },
+      () => hasTurn,
+    );
+    expect(deletions.length > 0 ? 'deleted' : unapproved.size > 0 ? 'unapproved' : 'kept').toBe(expected);
   },
 );
