@@ -86,8 +86,18 @@ function firstJson(rest: string): [text: string, value: unknown] {
   return [text, text.trim() === '' ? null : jsonIn(text)];
 }
 
+/** The assignments of an argument of `--set-json`, with one for each field of a map, so that they leave its other fields alone. */
+export function fieldByField(argument: string): Pick<Assignment, 'text' | 'path'>[] {
+  const all = assignmentsOf(SET_FLAGS.setJson + argument);
+  if (all === undefined) return [{ text: argument, path: '' }];
+  return all.flatMap((one) => {
+    const fields = fieldsOf(one.value, stepsOf(one.path)) ?? [];
+    return fields.length === 0 ? one : fields;
+  });
+}
+
 /** A whole object is merged as a values file is. */
-function fieldsOf(object: unknown, above: readonly string[]): Assignment[] | undefined {
+function fieldsOf(object: unknown, above: readonly Step[]): Assignment[] | undefined {
   if (!isMap(object)) return undefined;
   return Object.entries(object).flatMap(([key, value]) => {
     const below = fieldsOf(value, [...above, key]) ?? [];

@@ -3,7 +3,14 @@ import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { assignmentsOf, flagsOf, SET_FIELDS, SET_FLAGS, stepsOf } from '../../engine/chart/assignments.ts';
+import {
+  assignmentsOf,
+  fieldByField,
+  flagsOf,
+  SET_FIELDS,
+  SET_FLAGS,
+  stepsOf,
+} from '../../engine/chart/assignments.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import { merge, merged, readRecord } from '../../engine/chart/helmRecord.ts';
 import { jsonAsYaml } from '../../engine/objects/canonical.ts';
@@ -99,9 +106,10 @@ export function withRunningValues(live: Release, { flags }: ValuesWish): Release
 /** Values replace those of an earlier command, and are added to those of a Release in the files (docs/guides/apply.md, "Values"). */
 export async function withValues(
   release: Release,
-  wish: ValuesWish,
+  given: ValuesWish,
   uploader: Uploader,
 ): Promise<{ spec: ReleaseSpec; uploads: KubeObject[]; notes: string[] }> {
+  const wish = mergingMaps(given);
   const { flags, named, written } = wish;
   const { spec } = release;
   const before = spec.content?.helm ?? {};
@@ -137,6 +145,16 @@ export async function withValues(
   };
 }
 
+/** helm merges the maps of a command with the values that it reuses. */
+function mergingMaps(wish: ValuesWish): ValuesWish {
+  const { flags } = wish;
+  if (!flags.reuseValues || flags.resetValues) return wish;
+  return {
+    ...wish,
+    flags: { ...flags, setJson: flags.setJson.flatMap(fieldByField).map(({ text }) => text) },
+  };
+}
+
 function hasValuesFrom({ valuesFrom = [] }: Helm): boolean {
   return valuesFrom.some(({ targetPath }) => targetPath === undefined);
 }
@@ -150,12 +168,22 @@ function withoutValues(helm: Helm): Helm {
 function withoutReplaced(helm: Helm, { flags, named }: ValuesWish): Helm {
   const assigned = flagsOf(flags).flatMap((flag) => assignmentsOf(flag) ?? []);
   const texts = named.values.map(({ text }) => text);
-  const stays = (path: string): boolean =>
-    !isReplaced(`--set=${path}=`, texts) && !isWithin(path, [...assigned, ...named.literals]);
+  const stays = (path: string, value?: unknown): boolean =>
+    !isReplaced(`--set=${path}=`, texts) &&
+    !isWithin(path, [...assigned, ...named.literals]) &&
+    (isMap(value) || !assigned.some((one) => one.path.startsWith(`${path}.`)));
+  // A new file replaces only its own fields of a map. A field whose value is in a Secret is empty here.
+  const inSecrets = new Set(helm.valuesFrom?.filter(isUploadedValue).map(({ targetPath }) => targetPath));
+  const setJson = (helm.setJson ?? []).flatMap((argument) =>
+    assignmentsOf(SET_FLAGS.setJson + argument)?.some(({ path }) => isReplaced(`--set=${path}=`, texts)) ===
+    true
+      ? fieldByField(argument).flatMap(({ path, text }) => (inSecrets.has(path) ? [] : text))
+      : argument,
+  );
   const valuesFrom = helm.valuesFrom?.filter(
     (one) => !isUploadedValue(one) || one.targetPath === undefined || stays(one.targetPath),
   );
-  return withLists(helm, { ...setsThatStay(helm, stays), valuesFrom });
+  return withLists(helm, { ...setsThatStay({ ...helm, setJson }, stays), valuesFrom });
 }
 
 function isWithin(path: string, others: readonly { path: string }[]): boolean {
@@ -165,13 +193,13 @@ function isWithin(path: string, others: readonly { path: string }[]): boolean {
 
 function setsThatStay(
   helm: Partial<Record<SetField, readonly string[]>>,
-  stays: (path: string) => boolean,
+  stays: (path: string, value: unknown) => boolean,
 ): Helm {
   const sets = SET_FIELDS.map((field) => [
     field,
     helm[field]?.flatMap((text) => {
       const all = assignmentsOf(SET_FLAGS[field] + text) ?? [];
-      const left = all.filter(({ path }) => stays(path));
+      const left = all.filter(({ path, value }) => stays(path, value));
       return left.length === all.length ? text : left.map((one) => one.text);
     }),
   ]);

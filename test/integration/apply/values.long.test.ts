@@ -43,6 +43,14 @@ test.for<[string, string[]]>([
     ],
   ],
   [
+    'Reused maps',
+    [
+      '--set-json image={"password":"hunter2","policy":"Never"} --set db.password=hunter3,script=a',
+      '--reuse-values --set-json db={"pool":1},script={"a":1}',
+      '--reuse-values --values @one.yaml',
+    ],
+  ],
+  [
     'Reused values',
     [
       '--values @one.yaml --set-string image.tag=1,kept=1 --set-file script=@run.sh --set-literal key=k',
@@ -69,7 +77,8 @@ test.for<[string, string[]]>([
     '-p',
     '{"spec":{"historyLimit":1}}',
   );
-  await ends(0, run('apply', 'app', '-f', chart, '--set', 'a=2'));
+  // A command removes what has left the history before it.
+  for (const set of ['z=1', 'z=2']) await ends(0, run('apply', 'app', '-f', chart, '--set', set));
   const left = Object.keys(await objectsIn(releases.cluster, releases.namespace));
   expect(left.filter((name) => name.startsWith('Secret/app-') && /-(source|value)-/.test(name))).toHaveLength(
     1,

@@ -83,6 +83,7 @@ test.for<
       heir?: string;
       unread?: string[];
       approval?: string;
+      fleet?: object;
     },
     string,
   ]
@@ -91,16 +92,21 @@ test.for<
   ['no prune.orphaned', { prunes: RECORDED, orphaned: false }, 'kept'],
   ['a deletion that the stored status lacks', {}, 'kept'],
   ['a rollout that has not come to it', { prunes: RECORDED, hasTurn: false }, 'kept'],
+  [
+    'a freeze that begins after its turn',
+    { prunes: RECORDED, fleet: { windows: [{ kind: 'Deny', from: AT, to: '1970-01-02T00:00:00Z' }] } },
+    'kept',
+  ],
   ['a new Release that does not exist yet', { prunes: RECORDED, heir: 'new' }, 'kept'],
   ['a path that a generator cannot read', { unread: ['apps/old'] }, 'unapproved'],
   ['another deletion in this hour', { prunes: USED_UP }, 'unapproved'],
   ['an approval of other deletions', { prunes: USED_UP, approval: 'other' }, 'unapproved'],
 ])(
   'An orphan with %s',
-  ([, { orphaned = true, prunes, hasTurn = true, heir, unread, approval }, expected]) => {
+  ([, { orphaned = true, prunes, hasTurn = true, heir, unread, approval, fleet }, expected]) => {
     const set = {
       metadata: { name: 'all', annotations: { [APPROVE_PRUNE]: approval } },
-      spec: { prune: { orphaned, max: 1 } },
+      spec: { prune: { orphaned, max: 1 }, fleet },
       status: { prunes },
     } as unknown as ReleaseSet;
     const release = (name: string) => ({ metadata: { name, uid: '1' }, spec: { source: {} } }) as Release;

@@ -89,6 +89,13 @@ test('The canary of one application proves nothing about another', async () => {
   expect(set.has('db')).toBe('2 2 2');
 });
 
+test('A change does not wait for the pinned canary of another application', async () => {
+  const set = await AddOns.running(WITHOUT_CANARY);
+  set.edit('db.staging', { pin: { history: 1 } });
+  await set.push({ web: '2', db: '2' });
+  expect([set.row('web')?.state, set.has('db')]).toEqual(['Proven', '1 1 1']);
+});
+
 test('A pause holds all applications, until it is resumed', async () => {
   const set = await AddOns.running();
   await set.push({ web: '2' }, WHILE_SOAKING);

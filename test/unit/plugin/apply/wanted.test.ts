@@ -283,3 +283,17 @@ test('The login of a source goes to no remote, also if a file defines the Releas
     content: expect.objectContaining({ remotes: [{ url: 'https://charts.example' }] }) as unknown,
   });
 });
+
+test('With --reuse-values, a map of --set-json leaves the other fields of an earlier one', async () => {
+  const folder = await chartWith('');
+  const first = await wanted(['-f', folder, '--set', 'db.password=hunter2,db.pool=1,db.host=a']);
+  const second = await wanted(
+    ['-f', folder, '--reuse-values', '--set-json', 'db={"pool":2}'],
+    first.release.spec,
+  );
+  expect(second.release.spec.content?.helm).toMatchObject({
+    valuesFrom: [{ targetPath: 'db.password' }],
+    set: ['db.host=a'],
+    setJson: ['db.pool=2'],
+  });
+});
