@@ -33,5 +33,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return await command({ io, flags, name, words, paint: paintFor(io, flags.color), width });
   } catch (error) {
     return printProblem(error, io);
+  } finally {
+    delete OWN_MACHINE.shell;
+    delete OWN_MACHINE.loginFor;
   }
 }

@@ -114,10 +114,7 @@ export class Stage {
     const { path = '.' } = input.content;
     const folder = safePath(path);
     if (folder === undefined) stage.problems.add(outside('spec.content.path', path));
-    else
-      await stage
-        .#visit(stage.#own, folder || '.', [], TOP_SCOPE)
-        .catch((error: unknown) => stage.problems.absorb(error));
+    else await stage.#visit(stage.#own, folder || '.', [], TOP_SCOPE);
     return stage;
   }
 

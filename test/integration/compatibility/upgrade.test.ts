@@ -51,6 +51,10 @@ describe.each<Format>(sized({ short: [4], long: [1, 2, 3] }))('After an upgrade 
   beforeAll(async () => {
     await cluster.api.must('POST', '/api/v1/namespaces', { metadata: { name: namespace } });
     await cluster.api.waitForNamed(`/api/v1/namespaces/${namespace}/serviceaccounts`, 'default', () => true);
+    // The recorded answers were given during a probation, so it must not have ended on the day of the test.
+    for (const { status } of recorded('Release') as unknown as Release[])
+      if (status?.probation?.until !== undefined)
+        status.probation.until = new Date(Date.now() + 3_600_000).toISOString();
     await writeStored(cluster, stored);
     for (const { metadata } of recorded('Deployment')) {
       const query = `labelSelector=app%3D${metadata.name}`;

@@ -167,7 +167,13 @@ test(
 
 test('A volume is not pruned while the new pods are not healthy', async () => {
   const name = `${releases.namespace}-data`;
-  const spec = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/data' } };
+  // Without a class of its own, the claim of another test could bind it, and a volume in use is kept.
+  const spec = {
+    storageClassName: name,
+    capacity: { storage: '1Gi' },
+    accessModes: ['ReadWriteOnce'],
+    hostPath: { path: '/data' },
+  };
   const volume = { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name }, spec };
   await releases.create({ source: { inline: sourceOf(web(), volume) }, ...rollingBack('10m') });
   await releases.ready('Applied');

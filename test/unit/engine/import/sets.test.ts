@@ -98,7 +98,9 @@ test('RollingSync becomes waves, Secrets become Clusters without credentials, an
 ${template('{{ if .name }}a{{ end }}', 'path: a')}`);
   const text = await importText(all, []);
   expect(text).toMatch(/fleet:\n +waves:\n +- selector:/);
-  expect(text).toContain('needs an edit: spec.template: {{ if .name }}, {{ end }} cannot be translated');
+  expect(text).toContain(
+    'needs an edit: spec.template: {{ if .name }}, {{ end }}, {{server}} cannot be translated',
+  );
   expect(text).toContain('needs an edit: spec.generators[1]: a set has generators for');
   expect(text).toContain('kubectl convoy cluster add eu -n argocd');
   expect(text).not.toContain('hunter2');
