@@ -125,6 +125,9 @@ bench-prune: build kubernetes ## 200 Releases on one repository: the requests of
 bench-many: build kubernetes tools ## 100 Releases of a small chart beside helm: an install and an upgrade
 	@node test/bench/many.ts
 
+bench-flux: build kubernetes tools ## charts, a push and gated steps beside Flux (FLUX: a folder with its three controllers and their CRDs)
+	@node test/bench/flux/main.ts
+
 bench-shards: build kubernetes tools ## 1,000 Releases of a small chart on one shard and on three, and a shard that is killed
 	@node test/bench/shards.ts
 

@@ -52,7 +52,7 @@ export function realHelm({ cluster }: Installation): Contender {
       concurrency: AT_ONCE,
     });
   return {
-    agent: 'Helm',
+    agent: /^Helm/,
     pids: [],
     prepare: () => Promise.resolve(),
     install: run('install'),
@@ -72,7 +72,7 @@ export function floor({ client }: Installation): Contender {
   };
   const run = (workload: Workload): Promise<unknown> =>
     pMap(argumentsOf(workload), applyAll, { concurrency: AT_ONCE });
-  return { agent: 'bench', pids: [], prepare: () => Promise.resolve(), install: run, upgrade: run };
+  return { agent: /^bench/, pids: [], prepare: () => Promise.resolve(), install: run, upgrade: run };
 }
 
 function apply(client: KubeClient, namespace: string, object: KubeObject): Promise<unknown> {
@@ -103,7 +103,7 @@ export function convoy(installation: Installation): Contender {
       });
     }
   };
-  return { agent: 'convoy', pids: installation.pids, prepare, install: run, upgrade: run };
+  return { agent: /^convoy/, pids: installation.pids, prepare, install: run, upgrade: run };
 }
 
 /** The label by which a workload with these values is found. */

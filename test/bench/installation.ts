@@ -37,6 +37,7 @@ export interface Installation {
 export async function onInstallation<T>(
   shards: number,
   measure: (installation: Installation) => Promise<T>,
+  flags: readonly string[] = [],
 ): Promise<T> {
   process.env['PATH'] = `${await ensurePrograms('render', say)}${delimiter}${process.env['PATH'] ?? ''}`;
   return await onCluster({ kwok: false, say }, async (cluster) => {
@@ -62,7 +63,7 @@ export async function onInstallation<T>(
       await admission.register(await admission.start());
       const kubeconfig = await ofServiceAccount(cluster, folder);
       const startShard = (index: number): Promise<ControllerProcess> =>
-        ControllerProcess.start(kubeconfig, [`--shard-count=${shards}`, `--shard-index=${index}`]);
+        ControllerProcess.start(kubeconfig, [`--shard-count=${shards}`, `--shard-index=${index}`, ...flags]);
       for (let index = 0; index < shards; index++) controllers.push(await startShard(index));
       const pids = [admission.webhook, ...controllers].map(({ pid }) => pid);
       const client = new KubeClient(transport);
@@ -94,8 +95,12 @@ async function grant({ api }: Cluster, namespace: string): Promise<void> {
 }
 
 /** With a token, as in a pod. The API server would verify a client certificate again for each request. */
-async function ofServiceAccount(cluster: Cluster, folder: string): Promise<string> {
-  const [, , namespace = '', name = ''] = CONTROLLER_USER.split(':');
+export async function ofServiceAccount(
+  cluster: Cluster,
+  folder: string,
+  user = CONTROLLER_USER,
+): Promise<string> {
+  const [, , namespace = '', name = ''] = user.split(':');
   await cluster.kubectl('create', 'serviceaccount', name, '-n', namespace);
   const token = (await cluster.kubectl('create', 'token', name, '-n', namespace, '--duration=24h')).trim();
   const path = join(folder, 'controller.kubeconfig');

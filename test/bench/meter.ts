@@ -27,8 +27,8 @@ export interface Cost {
 
 /** Who does the work. */
 export interface Worker {
-  /** The beginning of its user agent. */
-  agent: string;
+  /** Matches its user agent. */
+  agent: RegExp;
   /** Its long-running processes; none if it is the benchmark itself, with the programs that it starts. */
   pids: readonly number[];
 }
@@ -67,7 +67,7 @@ export async function costOf(
   const requests = (await audit.read()).filter(
     ({ stage, userAgent = '', verb, objectRef }) =>
       stage === 'RequestReceived' &&
-      userAgent.startsWith(agent) &&
+      agent.test(userAgent) &&
       verb !== 'watch' &&
       objectRef?.resource !== 'leases',
   );

@@ -58,7 +58,7 @@ await bench(() =>
       if (reason !== 'WaitingForSync') throw new Error(`the Release in ${namespace}: ${reason}: ${message}`);
       say(`rendered in ${namespace}`);
     };
-    const worker = { agent: 'convoy', pids: controllers.map(({ pid }) => pid) };
+    const worker = { agent: /^convoy/, pids: controllers.map(({ pid }) => pid) };
     const { peakMiB, seconds } = await costOf(
       cluster,
       worker,

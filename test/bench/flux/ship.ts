@@ -1,0 +1,69 @@
+// Writes objects of either tool, and waits until they are ready.
+import pMap from 'p-map';
+import type { KubeObject } from '../../../api/object.ts';
+import type { KubeClient } from '../../../kube/client.ts';
+import { CONFIG_MAPS } from '../../../kube/resource.ts';
+import { listWatchOf } from '../../../kube/watch/listWatch.ts';
+import { Reflector } from '../../../kube/watch/reflector.ts';
+
+const LIMIT_MS = 15 * 60_000;
+
+interface Status {
+  conditions?: { type: string; status: string; message: string; observedGeneration?: number }[];
+  lastAppliedRevision?: string;
+  lastHealthy?: { revision: string };
+}
+
+function resourceFor({ apiVersion, kind }: KubeObject): typeof CONFIG_MAPS {
+  const [group = '', version = ''] = apiVersion.split('/');
+  return { ...CONFIG_MAPS, group, version, kind, plural: `${kind.toLowerCase().replace(/y$/, 'ie')}s` };
+}
+
+export function write(client: KubeClient, object: KubeObject): Promise<KubeObject> {
+  return client.apply(resourceFor(object), object, { fieldManager: 'bench', force: true });
+}
+
+/** @param objects of one kind */
+export async function ship(client: KubeClient, objects: readonly KubeObject[]): Promise<void> {
+  await untilReady(client, await pMap(objects, (object) => write(client, object), { concurrency: 4 }));
+}
+
+export async function untilReady(
+  client: KubeClient,
+  objects: readonly KubeObject[],
+  commit = '',
+): Promise<void> {
+  const [first] = objects;
+  if (first === undefined) return;
+  const open = new Map(objects.map(({ metadata }) => [metadata.uid, metadata.generation]));
+  const all = Promise.withResolvers<undefined>();
+  let latest = '';
+  const seen = (object: KubeObject): void => {
+    const { uid, name } = object.metadata;
+    const { conditions = [], lastAppliedRevision, lastHealthy } = (object['status'] ?? {}) as Status;
+    const verdicts = conditions.filter(({ type }) => type === 'Ready' || type === 'Healthy');
+    const isReady =
+      verdicts.some(
+        ({ type, observedGeneration }) => type === 'Ready' && observedGeneration === open.get(uid),
+      ) && verdicts.every(({ status }) => status === 'True');
+    if (isReady && (lastAppliedRevision ?? lastHealthy?.revision ?? '').includes(commit)) open.delete(uid);
+    else if (open.has(uid)) latest = `${name}: ${verdicts.map(({ message }) => message).join('; ')}`;
+    if (open.size === 0) all.resolve(undefined);
+  };
+  const selected = { labelSelector: `part=${first.metadata.labels?.['part'] ?? ''}` };
+  const reflector = new Reflector(listWatchOf<KubeObject>(client, resourceFor(first), selected), {
+    onFault: ({ error }) => all.reject(error),
+  });
+  reflector.addHandler({ onAdd: seen, onUpdate: seen });
+  const stop = new AbortController();
+  const running = reflector.run(stop.signal);
+  const timer = setTimeout(
+    () => all.reject(new Error(`${open.size} are not ready, such as ${latest}`)),
+    LIMIT_MS,
+  );
+  await all.promise.finally(() => {
+    clearTimeout(timer);
+    stop.abort();
+  });
+  await running;
+}
