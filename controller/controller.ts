@@ -1,7 +1,7 @@
 import { RESOURCES } from '../api/group.ts';
 import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
-import type { TargetCluster } from '../apply/cluster.ts';
+import type { TargetCluster } from '../apply/cluster/cluster.ts';
 import { releaseMessage } from '../engine/notifications/messages.ts';
 import { holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
 import type { Fence } from '../kube/lease/term.ts';

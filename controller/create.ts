@@ -1,4 +1,4 @@
-import type { TargetCluster } from '../apply/cluster.ts';
+import type { TargetCluster } from '../apply/cluster/cluster.ts';
 import { KubeClient } from '../kube/client.ts';
 import { Discovery } from '../kube/discovery/discovery.ts';
 import { EventRecorder } from '../kube/events.ts';

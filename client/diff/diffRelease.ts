@@ -1,9 +1,9 @@
 import { keyOf, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { hooksOf } from '../../engine/hooks/hook.ts';
-import { Inventory } from '../../apply/inventory.ts';
-import type { ObjectPreview } from '../../apply/objectPreview.ts';
-import { previewSync } from '../../apply/preview.ts';
+import { Inventory } from '../../apply/stored/inventory.ts';
+import type { ObjectPreview } from '../../apply/preview/objectPreview.ts';
+import { previewSync } from '../../apply/preview/preview.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';
 import { mayInstallTypes } from '../../engine/plan/installers.ts';
@@ -18,7 +18,7 @@ import type { Session } from '../session/session.ts';
 import { withTarget, asTarget } from '../session/target.ts';
 import type { DiffInput } from './input.ts';
 import type { DiffReport, ObjectDiff } from './report.ts';
-import { storedValues } from '../../apply/storedValues.ts';
+import { storedValues } from '../../apply/stored/storedValues.ts';
 import { checkedPlan } from '../render/checkedPlan.ts';
 
 /** Called with the number of objects that were tested, and that of all. */

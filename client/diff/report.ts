@@ -1,5 +1,5 @@
 import type { ObjectKey } from '../../api/object.ts';
-import type { PreviewAction } from '../../apply/objectPreview.ts';
+import type { PreviewAction } from '../../apply/preview/objectPreview.ts';
 import type { Pair } from '../compare/mask.ts';
 import type { MissingRight } from '../session/inventory.ts';
 

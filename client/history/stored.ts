@@ -6,7 +6,7 @@ import {
   type StoredRender,
   unpackRender,
 } from '../../api/storedRender.ts';
-import { type FoundChunk, listChunks, readRender } from '../../apply/renderSecrets.ts';
+import { type FoundChunk, listChunks, readRender } from '../../apply/stored/renderSecrets.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';

@@ -3,7 +3,7 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import type { Session } from '../session/session.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { storedValues } from '../../apply/storedValues.ts';
+import { storedValues } from '../../apply/stored/storedValues.ts';
 
 /** Hides values of Secrets in a text. */
 export type Hide = (text: string) => string;

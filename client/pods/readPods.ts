@@ -1,5 +1,5 @@
 import type { ObjectKey } from '../../api/object.ts';
-import { podGroupsOf } from '../../apply/pods.ts';
+import { podGroupsOf } from '../../apply/live/pods.ts';
 import type { PodGroup } from '../../engine/pods/podGroups.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import { orUnreadable } from '../session/inventory.ts';

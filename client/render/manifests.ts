@@ -1,6 +1,6 @@
 import type { Release } from '../../api/release.ts';
 import { OUTPUT_SECRET_TYPE, unpackRender } from '../../api/storedRender.ts';
-import { listChunks, readRender } from '../../apply/renderSecrets.ts';
+import { listChunks, readRender } from '../../apply/stored/renderSecrets.ts';
 import { maskedFlag, maskedValues } from '../../engine/render/chartValues.ts';
 import { masked } from '../../engine/render/job.ts';
 import type { SourceArchive, SourceFile, TextFile } from '../../engine/source/files.ts';

@@ -1,7 +1,7 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry, ReleaseInventory } from '../../api/inventory.ts';
 import type { Release } from '../../api/release.ts';
-import { entriesOf } from '../../apply/inventoryShards.ts';
+import { entriesOf } from '../../apply/stored/inventoryShards.ts';
 import type { Program } from '../../engine/installation/programState.ts';
 import { isAccessDenied } from '../../kube/refusal.ts';
 import { DEPLOYMENTS } from '../../kube/resource.ts';

@@ -1,5 +1,5 @@
-import type { TargetCluster } from '../../apply/cluster.ts';
-import { findKubeconfig, KubeconfigError, readKubeconfig } from '../../apply/clusterKubeconfig.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
+import { findKubeconfig, KubeconfigError, readKubeconfig } from '../../apply/cluster/kubeconfig.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { missingRight, rightText } from './inventory.ts';
 import type { Cluster } from '../../api/cluster.ts';

@@ -1,6 +1,6 @@
 import type { InventoryEntry } from '../../api/inventory.ts';
 import type { Condition, Release } from '../../api/release.ts';
-import { entryKey } from '../../apply/inventory.ts';
+import { entryKey } from '../../apply/stored/inventory.ts';
 import { summarise } from '../../engine/health/assessment.ts';
 import { summaryOf } from '../../engine/summary/standing.ts';
 import { nameUnhealthy } from '../../engine/waves/gate.ts';

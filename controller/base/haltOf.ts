@@ -1,6 +1,6 @@
 import type { AppliedReason } from '../../api/conditions.ts';
-import { type ApplyError, applyErrorLines, DryRunRefused } from '../../apply/applyError.ts';
-import { BeingRecreated, NotServed, OwnershipConflict, RecreateRefused } from '../../apply/errors.ts';
+import { type ApplyError, applyErrorLines, DryRunRefused } from '../../apply/object/applyError.ts';
+import { BeingRecreated, NotServed, OwnershipConflict, RecreateRefused } from '../../apply/cluster/errors.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { DiscoveryIncomplete } from '../../kube/discovery/discovery.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';

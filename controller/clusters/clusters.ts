@@ -14,7 +14,7 @@ import { writeStatus } from '../base/own.ts';
 import { actingFor } from '../run/actingFor.ts';
 import { HOME, type Services } from '../run/services.ts';
 import { clusterStatus, holdCluster, releaseCluster, releaseFormerSecret } from './cluster.ts';
-import { type ClusterKubeconfig, findKubeconfig, KubeconfigError } from '../../apply/clusterKubeconfig.ts';
+import { type ClusterKubeconfig, findKubeconfig, KubeconfigError } from '../../apply/cluster/kubeconfig.ts';
 import {
   ClusterConnection,
   Connector,

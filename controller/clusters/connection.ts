@@ -4,8 +4,8 @@ import {
   KubeconfigError,
   readKubeconfig,
   refusedKubeconfig,
-} from '../../apply/clusterKubeconfig.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
+} from '../../apply/cluster/kubeconfig.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import { KubeClient } from '../../kube/client.ts';
 import { connect } from '../../kube/config/config.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';

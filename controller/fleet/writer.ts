@@ -3,7 +3,7 @@ import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { type ConvoyKind, FIELD_MANAGER, FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
 import { keyOf, type KubeObject } from '../../api/object.ts';
-import { deleteStuckPods, notReplacedText } from '../../apply/pods.ts';
+import { deleteStuckPods, notReplacedText } from '../../apply/live/pods.ts';
 import type { Member } from '../../engine/fleet/members/member.ts';
 import type { Write } from '../../engine/fleet/state/situation.ts';
 import type { SetView } from '../../engine/sets/members.ts';

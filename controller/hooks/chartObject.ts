@@ -1,10 +1,10 @@
 import { keyOf, type KubeObject } from '../../api/object.ts';
 import { isOwnedBy, isOwnedByAnother, labelledOwner } from '../../api/ownership.ts';
 import type { HookStatus, Release } from '../../api/release.ts';
-import { awaitGone, blockers } from '../../apply/gone.ts';
-import { unlessNamespaceGone } from '../../apply/liveObjects.ts';
-import { applyObject, resourceOf } from '../../apply/object.ts';
-import { otherOwner } from '../../apply/ownership.ts';
+import { awaitGone, blockers } from '../../apply/live/awaitDeletion.ts';
+import { unlessNamespaceGone } from '../../apply/live/liveObjects.ts';
+import { applyObject, resourceOf } from '../../apply/object/object.ts';
+import { otherOwner } from '../../apply/live/ownership.ts';
 import { type ChartHook, hookKey } from '../../engine/hooks/chartHook.ts';
 import { HOOK_RUN } from '../../engine/hooks/job.ts';
 import { keptBy, runsToEnd } from '../../engine/objects/helmAnnotations.ts';

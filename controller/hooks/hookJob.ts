@@ -1,7 +1,7 @@
 import { FIELD_MANAGER } from '../../api/group.ts';
 import { describe, keyOf, storeKey } from '../../api/object.ts';
 import type { HookStatus, HookSync, Release } from '../../api/release.ts';
-import { applyErrorOf } from '../../apply/applyError.ts';
+import { applyErrorOf } from '../../apply/object/applyError.ts';
 import { chartTimeoutMs, type Hook, isDeletePhase } from '../../engine/hooks/hook.ts';
 import { chartHookObject, hookJob, hookJobName, type HookOccasion } from '../../engine/hooks/job.ts';
 import { hasEnded, heldBy, type HookOutcome, outcomeOf } from '../../engine/hooks/outcome.ts';
@@ -12,9 +12,9 @@ import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
-import { NotServed } from '../../apply/errors.ts';
+import { NotServed } from '../../apply/cluster/errors.ts';
 import { hookKey, isSpent, isWork } from '../../engine/hooks/chartHook.ts';
-import { isOfGoneNamespace, unlessNamespaceGone } from '../../apply/liveObjects.ts';
+import { isOfGoneNamespace, unlessNamespaceGone } from '../../apply/live/liveObjects.ts';
 import { runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 import { createChartObject, deleteChartObject, type HookObject } from './chartObject.ts';
 

@@ -1,5 +1,5 @@
 import pLimit from 'p-limit';
-import { CONCURRENCY } from '../../apply/cluster.ts';
+import { CONCURRENCY } from '../../apply/cluster/cluster.ts';
 import { DelayQueue } from '../../runtime/queue/delayQueue.ts';
 import { systemClock } from '../../runtime/time/clock.ts';
 import type { TrackedObject } from './trackedObject.ts';

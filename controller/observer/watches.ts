@@ -1,7 +1,7 @@
 import pLimit from 'p-limit';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
-import { KindFactsCache } from '../../apply/kindFacts.ts';
+import { KindFactsCache } from '../../apply/cluster/kindFacts.ts';
 import type { PlannedObject } from '../../engine/plan/plan.ts';
 import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';

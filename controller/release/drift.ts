@@ -10,11 +10,11 @@ import {
 import { describe, keyString, storeKey, type KubeObject } from '../../api/object.ts';
 import { labelledOwner, ownerLabels } from '../../api/ownership.ts';
 import type { Condition, JobRecord, Release } from '../../api/release.ts';
-import { applyErrorOf } from '../../apply/applyError.ts';
-import { CONCURRENCY } from '../../apply/cluster.ts';
-import { otherOwner } from '../../apply/ownership.ts';
-import { compareObject } from '../../apply/compare.ts';
-import { NotServed } from '../../apply/errors.ts';
+import { applyErrorOf } from '../../apply/object/applyError.ts';
+import { CONCURRENCY } from '../../apply/cluster/cluster.ts';
+import { otherOwner } from '../../apply/live/ownership.ts';
+import { compareObject } from '../../apply/send/compare.ts';
+import { NotServed } from '../../apply/cluster/errors.ts';
 import { objectsOfPlan, type PlannedObject, sparedIn } from '../../engine/plan/plan.ts';
 import { conditionOf, hasUnexpectedError, DRIFTED } from '../../engine/status/conditions.ts';
 import { withDrift } from '../../engine/status/releaseConditions.ts';

@@ -1,7 +1,7 @@
 import { describe } from '../../api/object.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
 import { firstLines } from '../../api/text.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 import { asType, type KnownType } from '../../engine/source/contentType.ts';
 import { baseText } from '../../engine/source/remoteBase.ts';

@@ -9,7 +9,7 @@ import { withoutForeign } from './applying/handOver.ts';
 import { type Found, type Findings } from './outcome/found.ts';
 import { loadEarlier } from './rendering/render.ts';
 import { failureOf, type Rolling } from './health/rollout.ts';
-import { OwnershipConflict } from '../../apply/errors.ts';
+import { OwnershipConflict } from '../../apply/cluster/errors.ts';
 import { firstLines } from '../../api/text.ts';
 import { inOneStep } from '../../engine/rollout/renders.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';

@@ -30,7 +30,7 @@ import {
   type Decided,
   type Rolling,
 } from './health/rollout.ts';
-import { createNamespace, wantedNamespace } from '../../apply/targetNamespace.ts';
+import { createNamespace, wantedNamespace } from '../../apply/object/targetNamespace.ts';
 import { childrenOf } from './applying/children.ts';
 import { handOver } from './applying/handOver.ts';
 import { nameQuotaHolders } from './applying/holders.ts';

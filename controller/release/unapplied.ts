@@ -1,6 +1,6 @@
 import { storeKey } from '../../api/object.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
-import { claimsTo } from '../../apply/ownership.ts';
+import { claimsTo } from '../../apply/live/ownership.ts';
 import { omit } from '../../engine/objects/value.ts';
 import { mayHoldData } from '../../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';

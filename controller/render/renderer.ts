@@ -5,12 +5,12 @@ import { DEFAULTS } from '../../api/limits.ts';
 import { groupKindOf, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import type { ChartContext } from '../../source/chart/build.ts';
 import type { ChartSteps } from '../../source/chart/steps.ts';
 import { apiVersionsOf, build } from '../../source/pipeline/build.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
-import type { RenderOwner } from '../../apply/renderSecrets.ts';
+import type { RenderOwner } from '../../apply/stored/renderSecrets.ts';
 import type { RenderJob, RenderResult } from '../../engine/render/job.ts';
 import {
   labelsFor,

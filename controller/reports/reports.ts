@@ -1,4 +1,4 @@
-import type { TargetCluster } from '../../apply/cluster.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import type { Report } from '../../engine/reports/combine.ts';
 import type { PodField } from '../../engine/reports/podFields.ts';
 import type { KubeClient } from '../../kube/client.ts';

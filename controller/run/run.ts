@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
-import type { Inventory } from '../../apply/inventory.ts';
+import type { Inventory } from '../../apply/stored/inventory.ts';
 import type { Plan } from '../../engine/plan/plan.ts';
 import type { Redaction } from '../../engine/source/redaction.ts';
 import type { ObjectHealth } from '../../engine/waves/gate.ts';

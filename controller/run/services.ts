@@ -1,5 +1,5 @@
 import { type Release, type ReleaseStatus } from '../../api/release.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import type { LocalRun } from '../../apply/localRun.ts';
 import type { ReleaseNews } from '../../engine/notifications/news.ts';
 import type { KubeClient } from '../../kube/client.ts';

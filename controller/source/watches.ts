@@ -1,7 +1,7 @@
 import pMap from 'p-map';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import { watchedFor } from '../../source/read/kinds.ts';
 import type { WatchScope } from '../../kube/client.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';

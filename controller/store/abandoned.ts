@@ -1,7 +1,7 @@
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { uidOfShard } from '../../apply/inventory.ts';
+import { uidOfShard } from '../../apply/stored/inventory.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { removeOwn } from '../base/own.ts';
 import { clearRenders } from './secrets.ts';

@@ -1,5 +1,5 @@
 import { type PackedRender, RenderUnreadable } from '../../api/storedRender.ts';
-import type { RenderOwner } from '../../apply/renderSecrets.ts';
+import type { RenderOwner } from '../../apply/stored/renderSecrets.ts';
 import {
   ContentCorrupt,
   deleteManifest,

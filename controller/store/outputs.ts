@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import type { ReleaseStatus } from '../../api/release.ts';
 import { OUTPUT_SECRET_TYPE, type PackedRender } from '../../api/storedRender.ts';
-import type { RenderOwner } from '../../apply/renderSecrets.ts';
+import type { RenderOwner } from '../../apply/stored/renderSecrets.ts';
 import { outputsToKeep } from '../../engine/status/chartStatus.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { Unpack } from './renderStore.ts';

@@ -1,5 +1,5 @@
 import { type PackedRender, RenderUnreadable } from '../../api/storedRender.ts';
-import type { RenderOwner } from '../../apply/renderSecrets.ts';
+import type { RenderOwner } from '../../apply/stored/renderSecrets.ts';
 
 /** Stores nothing (`--render-store none`), so rollbacks are not possible. */
 export const NO_STORE: RenderStore = {

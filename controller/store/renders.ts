@@ -1,8 +1,8 @@
 import { LRUCache } from 'lru-cache';
 import type { Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
-import type { RenderOwner } from '../../apply/renderSecrets.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
+import type { RenderOwner } from '../../apply/stored/renderSecrets.ts';
 import { versionZeroOf } from '../../engine/rollout/renders.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { backoffDelay } from '../../runtime/time/backoff.ts';

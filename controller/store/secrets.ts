@@ -18,7 +18,7 @@ import {
   readRender,
   type RenderOwner,
   type FoundChunk,
-} from '../../apply/renderSecrets.ts';
+} from '../../apply/stored/renderSecrets.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import { isAlreadyExists, isForbidden, unless } from '../../kube/transport/errors.ts';

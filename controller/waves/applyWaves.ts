@@ -1,6 +1,6 @@
 import { storeKey } from '../../api/object.ts';
 import type { WaveProgress } from '../../api/release.ts';
-import type { ApplyError } from '../../apply/applyError.ts';
+import type { ApplyError } from '../../apply/object/applyError.ts';
 import { objectsOfPlan, type PlannedObject, type PlannedWave } from '../../engine/plan/plan.ts';
 import type { HealthOf } from '../../engine/status/renderHealth.ts';
 import { WaveEntries } from '../../engine/status/waveEntries.ts';

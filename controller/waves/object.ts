@@ -1,7 +1,7 @@
 import { FIELD_MANAGER } from '../../api/group.ts';
 import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
-import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
-import { sendObject } from '../../apply/updatePolicy.ts';
+import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/object/applyError.ts';
+import { sendObject } from '../../apply/send/updatePolicy.ts';
 import { isConfig } from '../../engine/chart/output.ts';
 import { isLookedUp } from '../../engine/objects/helmAnnotations.ts';
 import { editId } from '../render/rendered.ts';

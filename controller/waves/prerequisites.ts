@@ -1,6 +1,6 @@
 import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
-import { BeingRecreated, NamesTaken } from '../../apply/errors.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
+import { BeingRecreated, NamesTaken } from '../../apply/cluster/errors.ts';
 import { conflictOfNames, existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';

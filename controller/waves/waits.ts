@@ -1,5 +1,5 @@
 import { metadataWith, groupKindOf, type KubeObject } from '../../api/object.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
+import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES } from '../../kube/resource.ts';

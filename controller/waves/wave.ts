@@ -2,9 +2,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import pLimit, { type LimitFunction } from 'p-limit';
 import pMap from 'p-map';
 import { describe, keyString, type ObjectKey } from '../../api/object.ts';
-import { applyErrorOf } from '../../apply/applyError.ts';
-import { CONCURRENCY, partition } from '../../apply/cluster.ts';
-import { NotServed } from '../../apply/errors.ts';
+import { applyErrorOf } from '../../apply/object/applyError.ts';
+import { CONCURRENCY, partition } from '../../apply/cluster/cluster.ts';
+import { NotServed } from '../../apply/cluster/errors.ts';
 import { isDefinition } from '../../engine/objects/types.ts';
 import { isRelease } from '../../engine/plan/deletion.ts';
 import {

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { keyOf, keyString, type ObjectKey } from '../../api/object.ts';
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import { entryKey } from '../../apply/inventory.ts';
+import { entryKey } from '../../apply/stored/inventory.ts';
 import { reviewRelease } from '../../engine/admission/release.ts';
 import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';

@@ -3,7 +3,7 @@ import { describe, keyString, type ObjectKey } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import type { Release, Source } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
-import { CONCURRENCY } from '../../apply/cluster.ts';
+import { CONCURRENCY } from '../../apply/cluster/cluster.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { findLive } from '../../kube/find.ts';
 import { SECRETS } from '../../kube/resource.ts';

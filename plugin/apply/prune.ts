@@ -4,7 +4,7 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { count, firstLines } from '../../api/text.ts';
-import { entryKey } from '../../apply/inventory.ts';
+import { entryKey } from '../../apply/stored/inventory.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { followReleases } from '../../client/session/follow.ts';
 import { getRelease } from '../../client/session/get.ts';

@@ -1,6 +1,6 @@
 import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
-import { entryKey } from '../../apply/inventory.ts';
+import { entryKey } from '../../apply/stored/inventory.ts';
 import { findHeld, pinOf } from '../../client/act/release.ts';
 import { diffRelease } from '../../client/diff/diffRelease.ts';
 import { releaseInput } from '../../client/diff/input.ts';

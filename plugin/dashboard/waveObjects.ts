@@ -4,7 +4,7 @@ import { ownerLabels } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
 import { imagesIn } from '../../engine/objects/images.ts';
-import { podsOf } from '../../apply/pods.ts';
+import { podsOf } from '../../apply/live/pods.ts';
 import { podState } from '../../engine/pods/podState.ts';
 import { hasPods, labelSelectorText, workloadOf } from '../../kube/find.ts';
 import { ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';

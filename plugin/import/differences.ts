@@ -1,7 +1,7 @@
 import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines, count } from '../../api/text.ts';
-import type { ObjectPreview } from '../../apply/objectPreview.ts';
+import type { ObjectPreview } from '../../apply/preview/objectPreview.ts';
 import type { Finding } from '../../engine/import/fields.ts';
 import { objectFindings } from '../../engine/objects/kubeObject.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';

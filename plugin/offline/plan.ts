@@ -2,7 +2,7 @@ import { HOOK_PHASES, type HookPhase, type SyncStrategy } from '../../api/annota
 import type { StageName } from '../../api/inventory.ts';
 import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { entryKey } from '../../apply/inventory.ts';
+import { entryKey } from '../../apply/stored/inventory.ts';
 import { hooksOf } from '../../engine/hooks/hook.ts';
 import { hookProblems, renderHookProblems } from '../../engine/hooks/problems.ts';
 import { unknownKindWarnings } from '../../engine/objects/builtIn.ts';

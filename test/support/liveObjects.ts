@@ -2,7 +2,7 @@ import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../../api/annotations.ts
 import { API_VERSION } from '../../api/group.ts';
 import type { ReleaseInventory } from '../../api/inventory.ts';
 import { groupOf, keyString } from '../../api/object.ts';
-import { entryKey } from '../../apply/inventory.ts';
+import { entryKey } from '../../apply/stored/inventory.ts';
 import type { ApiAccess, ApiObject } from '../controlplane/apiAccess.ts';
 
 interface ResourceList {

@@ -1,4 +1,4 @@
-import type { RenderOwner } from '../../apply/renderSecrets.ts';
+import type { RenderOwner } from '../../apply/stored/renderSecrets.ts';
 import { SecretStore } from '../../controller/store/secrets.ts';
 import { KubeClient } from '../../kube/client.ts';
 import { connect, loadConfig } from '../../kube/config/config.ts';

@@ -9,7 +9,7 @@ import { markEndedJobs, recordJobs, stopReplacedJobs } from './renderJobs.ts';
 import { reportChanges } from '../outcome/events.ts';
 import { type Found, type Findings, stopped } from '../outcome/found.ts';
 import { healthReader, isAssessed, overallHealth, recordHealth } from '../health/health.ts';
-import { redundantEntries } from '../../../apply/inventory.ts';
+import { redundantEntries } from '../../../apply/stored/inventory.ts';
 import { listObjects } from '../rendering/listing.ts';
 import { heldForHealth, neededNow } from './needed.ts';
 import { isRelease } from '../../../engine/plan/deletion.ts';

@@ -1,13 +1,13 @@
 import { describe } from '../../../api/object.ts';
 import { firstLines } from '../../../api/text.ts';
-import { OwnershipConflict } from '../../../apply/errors.ts';
+import { OwnershipConflict } from '../../../apply/cluster/errors.ts';
 import { withoutObjects } from '../../../engine/rollout/renders.ts';
 import { waitForHeir } from '../../../engine/prune/verdict.ts';
 import { markLeaving } from '../asking/verdicts.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import type { Findings } from '../outcome/found.ts';
-import { redundantEntries } from '../../../apply/inventory.ts';
+import { redundantEntries } from '../../../apply/stored/inventory.ts';
 import { writeInventory } from './apply.ts';
 import { testRender } from './dryRun.ts';
 

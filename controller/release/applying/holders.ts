@@ -1,9 +1,9 @@
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { describe, keyString } from '../../../api/object.ts';
 import { firstLines } from '../../../api/text.ts';
-import { type Holder, holderFinder, type HolderSearch, isWayBack } from '../../../apply/holders.ts';
-import { redundantEntries } from '../../../apply/inventory.ts';
-import { sendObject } from '../../../apply/updatePolicy.ts';
+import { type Holder, holderFinder, type HolderSearch, isWayBack } from '../../../apply/live/findHolders.ts';
+import { redundantEntries } from '../../../apply/stored/inventory.ts';
+import { sendObject } from '../../../apply/send/updatePolicy.ts';
 import { isNamedRule } from '../../../engine/plan/admissionRules.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { ApiError, isRetryable } from '../../../kube/transport/errors.ts';

@@ -1,7 +1,7 @@
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { keyString } from '../../../api/object.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
-import { redundantEntries } from '../../../apply/inventory.ts';
+import { redundantEntries } from '../../../apply/stored/inventory.ts';
 import { neededByHooks } from '../../../engine/hooks/needs.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import {

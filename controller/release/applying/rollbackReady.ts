@@ -1,9 +1,9 @@
 import { describe, keyString } from '../../../api/object.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
 import { firstLines } from '../../../api/text.ts';
-import { testObjects } from '../../../apply/dryRun.ts';
-import { OwnershipConflict } from '../../../apply/errors.ts';
-import { refuseOwned } from '../../../apply/ownership.ts';
+import { testObjects } from '../../../apply/preview/dryRun.ts';
+import { OwnershipConflict } from '../../../apply/cluster/errors.ts';
+import { refuseOwned } from '../../../apply/live/ownership.ts';
 import { objectsOfPlan, type Plan, type PlannedObject, planOf } from '../../../engine/plan/plan.ts';
 import { planFor } from '../../../engine/plan/chartPlan.ts';
 import { rollsBack } from '../../../engine/rollout/rollout.ts';

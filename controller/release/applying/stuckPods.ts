@@ -1,6 +1,6 @@
 import type { KubeObject, ObjectKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
-import { deleteStuckPods, notReplacedText } from '../../../apply/pods.ts';
+import { deleteStuckPods, notReplacedText } from '../../../apply/live/pods.ts';
 import { valueAt } from '../../../engine/objects/pointer.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import type { HealthOf } from '../../../engine/status/renderHealth.ts';

@@ -4,7 +4,7 @@ import { GROUP } from '../../../api/group.ts';
 import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
 import { ApiError } from '../../../kube/transport/errors.ts';
 import type { Release } from '../../../api/release.ts';
-import { CONCURRENCY } from '../../../apply/cluster.ts';
+import { CONCURRENCY } from '../../../apply/cluster/cluster.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { asNeighbor, isSettled, type Maker } from '../../../engine/prune/neighbors.ts';
 import type { Answers } from '../../../engine/prune/verdict.ts';

@@ -1,6 +1,6 @@
 import type { InventoryEntry, Leaving } from '../../../api/inventory.ts';
 import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
-import type { Inventory } from '../../../apply/inventory.ts';
+import type { Inventory } from '../../../apply/stored/inventory.ts';
 import { defined } from '../../../engine/objects/value.ts';
 import { takenBackBy } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';

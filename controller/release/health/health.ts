@@ -1,6 +1,6 @@
 import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
-import type { Inventory } from '../../../apply/inventory.ts';
+import type { Inventory } from '../../../apply/stored/inventory.ts';
 import { OF_ITSELF } from '../../../engine/health/assessment.ts';
 import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
 import type { RolloutHealth } from '../../../engine/rollout/rollout.ts';

@@ -1,6 +1,6 @@
 import pMap from 'p-map';
 import { describe, storeKey } from '../../../api/object.ts';
-import { podGroupsOf } from '../../../apply/pods.ts';
+import { podGroupsOf } from '../../../apply/live/pods.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import { podGroupText } from '../../../engine/pods/podGroups.ts';
 import { hasPods } from '../../../kube/find.ts';

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import pMap from 'p-map';
 import { describe, keyString, type KubeObject } from '../../../api/object.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
-import { podsOf } from '../../../apply/pods.ts';
+import { podsOf } from '../../../apply/live/pods.ts';
 import { oneLine } from '../../../engine/health/assessment.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import { podGroups, podGroupText } from '../../../engine/pods/podGroups.ts';

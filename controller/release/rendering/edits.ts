@@ -1,8 +1,8 @@
 import pMap from 'p-map';
 import { FIELD_MANAGER } from '../../../api/group.ts';
 import { keyOf, type KubeObject } from '../../../api/object.ts';
-import { CONCURRENCY } from '../../../apply/cluster.ts';
-import { liveOf } from '../../../apply/object.ts';
+import { CONCURRENCY } from '../../../apply/cluster/cluster.ts';
+import { liveOf } from '../../../apply/object/object.ts';
 import { isConfig } from '../../../engine/chart/output.ts';
 import { lastOtherManager } from '../../../engine/drift/mark.ts';
 import { isLookedUp } from '../../../engine/objects/helmAnnotations.ts';

@@ -4,8 +4,8 @@ import type { ReleaseInventory } from '../../../api/inventory.ts';
 import { storeKey } from '../../../api/object.ts';
 import { labelledOwner, labelsOf, labelValue } from '../../../api/ownership.ts';
 import type { Release, ReleaseStatus } from '../../../api/release.ts';
-import { entryKey, uidOfShard } from '../../../apply/inventory.ts';
-import { entriesOf } from '../../../apply/inventoryShards.ts';
+import { entryKey, uidOfShard } from '../../../apply/stored/inventory.ts';
+import { entriesOf } from '../../../apply/stored/inventoryShards.ts';
 import { defined } from '../../../engine/objects/value.ts';
 import {
   type Checkpoint,

@@ -1,7 +1,7 @@
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { OUTPUT_SECRET_TYPE, type PackedRender, RenderUnreadable } from '../../../api/storedRender.ts';
-import type { RenderOwner } from '../../../apply/renderSecrets.ts';
+import type { RenderOwner } from '../../../apply/stored/renderSecrets.ts';
 import { rendersByWorth } from '../../../engine/rollout/renders.ts';
 import { isForbidden, unless } from '../../../kube/transport/errors.ts';
 import type { Services } from '../../run/services.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { FIELD_MANAGER } from '../../../api/group.ts';
-import { endSharing } from '../../../apply/takeOver.ts';
+import { endSharing } from '../../../apply/send/takeOver.ts';
 import { CONFIG_MAPS } from '../../../kube/resource.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { configMap, useClient } from './clientFixture.ts';

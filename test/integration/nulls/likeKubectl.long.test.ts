@@ -9,7 +9,7 @@ import { parseAllDocuments } from 'yaml';
 import { API_VERSION } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
-import { applyObject } from '../../../apply/object.ts';
+import { applyObject } from '../../../apply/object/object.ts';
 import { reviewObject } from '../../../engine/admission/reviewObject.ts';
 import { isMap } from '../../../engine/objects/value.ts';
 import { runRender } from '../../../engine/render/job.ts';

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import type { ReleaseInventorySpec } from '../../../../api/inventory.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import type { Release } from '../../../../api/release.ts';
-import { entriesOf } from '../../../../apply/inventoryShards.ts';
+import { entriesOf } from '../../../../apply/stored/inventoryShards.ts';
 import { whyReport } from '../../../../client/why/whyReport.ts';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
 import { standingOf } from '../../../../engine/waves/clusterWave.ts';

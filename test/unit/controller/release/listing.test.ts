@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Inventory } from '../../../../apply/inventory.ts';
+import { Inventory } from '../../../../apply/stored/inventory.ts';
 import { listBeforeApply } from '../../../../controller/release/rendering/listing.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
 import { sketch } from '../../engine/plan/support.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { healthOfRender } from '../../../../engine/status/renderHealth.ts';
-import { Inventory } from '../../../../apply/inventory.ts';
+import { Inventory } from '../../../../apply/stored/inventory.ts';
 import { recordHealth } from '../../../../controller/release/health/health.ts';
 import { listBeforeApply } from '../../../../controller/release/rendering/listing.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';

@@ -1,0 +1,27 @@
+import type { KubeClient } from '../../kube/client.ts';
+import type { Discovery } from '../../kube/discovery/discovery.ts';
+
+/** Requests in flight for one Release. */
+export const CONCURRENCY = 32;
+
+/** Splits a list into the items that pass the test and the others, and keeps their order. */
+export function partition<T>(items: readonly T[], test: (item: T) => boolean): [T[], T[]] {
+  const [yes, no]: [T[], T[]] = [[], []];
+  for (const item of items) (test(item) ? yes : no).push(item);
+  return [yes, no];
+}
+
+/** The cluster that a Release is applied to. */
+export interface TargetCluster {
+  /** For messages and log lines. */
+  name: string;
+  /** Reads and writes objects of the Release, as the identity that it acts as. */
+  client: KubeClient;
+  /** Watches objects that the Release waits for, as Convoy itself. Users see only that they exist. */
+  watcher: KubeClient;
+  discovery: Discovery;
+  /** Whether it is the cluster that Releases and their inventories are on. Others may be in the hands of a tenant. */
+  isHome: boolean;
+  /** The only namespace that objects may be applied to; undefined if there is no limit. */
+  onlyNamespace?: string | undefined;
+}

@@ -1,0 +1,94 @@
+import type { InventoryEntry } from '../../api/inventory.ts';
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { isNamedRule, mayBeRule, rulesIn } from '../../engine/plan/admissionRules.ts';
+import { reasonToLeave } from '../../engine/plan/deletion.ts';
+import { addressesIn, blamesHolder, holdsAddress } from '../../engine/plan/denials.ts';
+import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
+import { rollsBack } from '../../engine/rollout/rollout.ts';
+import type { TargetCluster } from '../cluster/cluster.ts';
+import { type Inventory, redundantEntries } from '../stored/inventory.ts';
+import { type LiveObject, LiveObjects } from './liveObjects.ts';
+
+/** On the word of admission, only kinds are deleted that have neither data nor pods. */
+const REPLACEABLE: ReadonlySet<string> = new Set([
+  'networking.k8s.io/Ingress',
+  'autoscaling/HorizontalPodAutoscaler',
+  'keda.sh/ScaledObject',
+  'scheduling.k8s.io/PriorityClass',
+]);
+
+export interface HolderSearch {
+  target: TargetCluster;
+  inventory: Inventory | undefined;
+  plan: Plan;
+  release: Release;
+  renderRef: string;
+  purpose: 'Sync' | 'Pin' | 'Rollback';
+  signal: AbortSignal;
+}
+
+export interface Holder {
+  entry: InventoryEntry;
+  /** It is deleted before the rejected object is applied. */
+  isPruned: boolean;
+}
+
+/** Whether the render has been healthy before, or a user has chosen it from the history. */
+export function isWayBack({ purpose, renderRef, release }: HolderSearch): boolean {
+  return purpose !== 'Sync' || renderRef === release.status?.lastHealthy?.renderRef;
+}
+
+/** Returns a function that finds the objects which have left the source and cause a refusal. It reads each of them once. */
+export function holderFinder(
+  search: HolderSearch,
+): (refusal: string, refused: Pick<ObjectKey, 'namespace'>) => Promise<Holder[]> {
+  const { target, inventory, plan, signal } = search;
+  const objects = new LiveObjects(target, signal);
+  const read = new Map<InventoryEntry, Promise<LiveObject | undefined>>();
+  let candidates: InventoryEntry[] | undefined;
+  return async (refusal, { namespace }) => {
+    candidates ??= (inventory ? redundantEntries(inventory, plan) : []).filter(
+      (entry) => isService(entry) || isReplaceable(entry) || mayBeRule(entry),
+    );
+    const mayHold = (entry: InventoryEntry): boolean => {
+      if (isService(entry)) return addressesIn(refusal).length > 0;
+      if (isReplaceable(entry)) return blamesHolder(refusal, entry, { namespace });
+      return ['', namespace].includes(entry.namespace) && rulesIn(refusal, entry).length > 0;
+    };
+    const holders: Holder[] = [];
+    for (const entry of candidates.filter(mayHold)) {
+      const live = (await read.getOrInsertComputed(entry, () => objects.find(entry)))?.live;
+      if (live === undefined) continue;
+      if (isReplaceable(entry) || isNamedRule(refusal, live) || holdsAddress(refusal, live))
+        holders.push({ entry, isPruned: isPrunedFirst(search, entry, live) });
+    }
+    return holders;
+  };
+}
+
+function isPrunedFirst(search: HolderSearch, entry: InventoryEntry, live: KubeObject): boolean {
+  const { release, purpose, plan, inventory } = search;
+  const { syncPolicy, failurePolicy, content } = release.spec;
+  const { orphaned = false, after } = syncPolicy?.prune ?? {};
+  const home = { name: release.metadata.namespace ?? '', uid: undefined };
+  const whyKept = reasonToLeave(live, release, entry, home, purpose === 'Rollback');
+  if (!orphaned || whyKept !== undefined || entry.handedOver === true) return false;
+  // A rule that is only renamed must go on rejecting until its successor does.
+  const isSuccessor = ({ key }: PlannedObject): boolean =>
+    key.kind === entry.kind && inventory?.get(key)?.uid === undefined;
+  if (mayBeRule(entry)) return isWayBack(search) || !objectsOfPlan(plan).some(isSuccessor);
+  if (after === 'Healthy' && purpose !== 'Rollback') return false;
+  // The webhook may have a second objection, and then neither object exists. Argo CD takes that risk too.
+  const isRiskTaken =
+    rollsBack(failurePolicy?.rollback) || content?.compatibility?.includes('ArgoCD') === true;
+  return isService(entry) || entry.kind === 'PriorityClass' || isWayBack(search) || isRiskTaken;
+}
+
+function isService({ group, kind }: ObjectKey): boolean {
+  return group === '' && kind === 'Service';
+}
+
+function isReplaceable({ group, kind }: ObjectKey): boolean {
+  return REPLACEABLE.has(`${group}/${kind}`);
+}

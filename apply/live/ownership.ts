@@ -1,0 +1,238 @@
+import pMap from 'p-map';
+import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../../api/annotations.ts';
+import { RESOURCES } from '../../api/group.ts';
+import type { ReleaseInventory } from '../../api/inventory.ts';
+import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { isOwnedBy, isOwnedByAnother, labelledOwner, labelValue } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import { firstLines } from '../../api/text.ts';
+import { changesSpec } from '../../engine/drift/comparable.ts';
+import { keptBy } from '../../engine/objects/helmAnnotations.ts';
+import { isRelease, mayHoldData } from '../../engine/plan/deletion.ts';
+import { adoptionObstacle } from '../../engine/plan/existence.ts';
+import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { isForbidden, isNotFound, unless, unlessGone } from '../../kube/transport/errors.ts';
+import { CONCURRENCY, type TargetCluster } from '../cluster/cluster.ts';
+import { OwnershipConflict } from '../cluster/errors.ts';
+import type { Inventory } from '../stored/inventory.ts';
+
+/** What decides whose an object is. */
+export interface OwnershipScope {
+  /** The cluster that Releases and their inventories are on. */
+  home: KubeClient;
+  target: TargetCluster;
+  release: Release;
+  /** Undefined if it may not be read: labels decide then. */
+  inventory: Inventory | undefined;
+  /** UIDs of the objects that the inventory lists. */
+  known: ReadonlySet<string>;
+  /** The render that is about to be applied. */
+  plan?: Plan;
+  /** It was applied before. */
+  isGoingBack?: boolean;
+}
+
+/** Whose a live object is. */
+export interface Ownership {
+  /** The Release has applied it, or was about to when it was interrupted. */
+  isOurs: boolean;
+  /** Why it may not be applied; undefined if it may. */
+  obstacle: string | undefined;
+}
+
+/** Objects that a message names before it only counts. */
+const NAMED = 10;
+
+/**
+ * Checks before anything is applied that all objects may be applied by this Release.
+ * @throws OwnershipConflict that names each object, its owner and what to do
+ */
+export async function refuseOwned(scope: OwnershipScope, objects: readonly PlannedObject[]): Promise<void> {
+  const { awaited, obstacles } = await claimsTo(scope, objects);
+  if (obstacles.size === 0) return;
+  const message = `${firstLines([...obstacles.values()], NAMED).join('\n')}\nnothing was applied`;
+  throw Object.assign(new OwnershipConflict(message), { awaited, obstacles });
+}
+
+/** An object that its Release has given up is no obstacle. It is awaited until it is applied, or it could go with its Namespace. */
+export async function claimsTo(
+  scope: OwnershipScope,
+  objects: readonly PlannedObject[],
+): Promise<Pick<OwnershipConflict, 'awaited' | 'obstacles'>> {
+  const awaited: string[] = [];
+  const obstacleTo = async (planned: PlannedObject): Promise<[key: string, line: string] | undefined> => {
+    const live = await readLive(scope.target, planned.key);
+    if (live === undefined) return undefined;
+    const { obstacle, isOurs } = await ownershipOf(scope, planned, live);
+    // Data may also be from an earlier Release of the same name.
+    const isOfNamesake = !isOurs && mayHoldData(planned.key) && isOwnedBy(live, scope.release);
+    const isGivenUp = planned.shared === undefined && (isOfNamesake || isOwnedByAnother(live, scope.release));
+    if (obstacle === undefined && !isGivenUp) return undefined;
+    if (planned.adoptionPolicy !== 'Never' && (await mayWrite(scope.target, planned.key)))
+      awaited.push(live.metadata.uid ?? '');
+    return obstacle === undefined
+      ? undefined
+      : [keyString(planned.key), `${describe(planned.key)} ${obstacle}`];
+  };
+  const found = await pMap(objects, obstacleTo, { concurrency: CONCURRENCY });
+  return { awaited: awaited.sort(), obstacles: new Map(found.filter((one) => one !== undefined)) };
+}
+
+/**
+ * Finds out whose a live object is: by the inventory that lists it, and by its `adoption-policy`. Its labels only say which inventories
+ * to read: two long names can have the same label value.
+ */
+export async function ownershipOf(
+  scope: OwnershipScope,
+  { key, adoptionPolicy, shared }: PlannedObject,
+  live: KubeObject,
+): Promise<Ownership> {
+  const { release, inventory, known } = scope;
+  const isListed = inventory === undefined || inventory.get(key) !== undefined;
+  const isKnown = known.has(live.metadata.uid ?? '');
+  const isOurs = isKnown || (isListed && isOwnedBy(live, release));
+  const isFree = shared !== undefined || (isKnown && isOwnedBy(live, release));
+  const other = isFree ? undefined : await otherOwner(scope, { key, live });
+  const owner =
+    other !== undefined && ((await givesUp(scope, other)) || (await isLeaving(scope, other)))
+      ? undefined
+      : other;
+  return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs, owner }) };
+}
+
+const givenUp = new WeakMap<OwnershipScope, Map<string, Promise<boolean>>>();
+
+/**
+ * Whether the render prunes this Release or one that has applied it, or takes its spec back. That would never happen while its objects
+ * are in the way.
+ */
+function givesUp(scope: OwnershipScope, owner: string): Promise<boolean> {
+  const { home, target, release, inventory, plan, isGoingBack = false } = scope;
+  const find = async (): Promise<boolean> => {
+    if (!target.isHome || plan === undefined || inventory?.entries().some(isRelease) !== true) return false;
+    const line = new Set([owner.split(' in ').reverse().join('/')]);
+    for (const id of line) {
+      const [namespace = '', name = ''] = id.split('/');
+      const live = await home
+        .get(RESOURCES.Release, { namespace, name })
+        .catch(unless(isNotFound, isForbidden));
+      if (live === undefined) return false;
+      line.add(labelledOwner(live) || id);
+      const entry = isOwnedBy(live, release) ? inventory.get(keyOf(live)) : undefined;
+      if (entry === undefined) continue;
+      const wanted = objectsOfPlan(plan).find(({ key }) => keyString(key) === keyString(entry))?.object;
+      if (wanted !== undefined) return isGoingBack && changesSpec(wanted, live);
+      const stays = (entry.kept ?? entry.handedOver ?? keptBy(live)) !== undefined;
+      return !stays && (isGoingBack || release.spec.syncPolicy?.prune?.orphaned === true);
+    }
+    return false;
+  };
+  return givenUp.getOrInsertComputed(scope, () => new Map()).getOrInsertComputed(owner, find);
+}
+
+const leaving = new WeakMap<OwnershipScope, Map<string, Promise<boolean>>>();
+
+/** Whether the parent of a Release is about to prune it. The gate before that prune may wait for the one that takes its place. */
+function isLeaving(scope: OwnershipScope, owner: string): Promise<boolean> {
+  const { home, target, release } = scope;
+  const [name = '', namespace = ''] = owner.split(' in ');
+  const find = async (): Promise<boolean> => {
+    if (labelledOwner(release) === '' || (!target.isHome && namespace !== release.metadata.namespace))
+      return false;
+    const live = await home.get(RESOURCES.Release, { namespace, name });
+    const [place = '', parent] = labelledOwner(live).split('/');
+    if (parent === undefined || keptBy(live) !== undefined) return false;
+    const { items } = await home.listAll<ReleaseInventory>(RESOURCES.ReleaseInventory, {
+      namespace: place,
+      labelSelector: `${RELEASE_LABEL}=${parent}`,
+    });
+    const entry = items.flatMap(({ spec }) => spec.entries).find(({ uid }) => uid === live.metadata.uid);
+    return entry?.leaving !== undefined && (entry.kept ?? entry.handedOver) === undefined;
+  };
+  return leaving
+    .getOrInsertComputed(scope, () => new Map())
+    .getOrInsertComputed(owner, async () => (await find().catch(unless(isNotFound, isForbidden))) ?? false);
+}
+
+/**
+ * `NAME in NAMESPACE` of the other Release whose inventory lists the object; undefined if there is none. For Releases of other
+ * namespaces on other clusters, the labels decide alone: the server of a tenant could send any, and learn what others own.
+ */
+export async function otherOwner(
+  scope: OwnerSearch,
+  { key, live }: { key: ObjectKey; live: Pick<KubeObject, 'metadata'> },
+): Promise<string | undefined> {
+  const { target, release } = scope;
+  const { [RELEASE_LABEL]: name = '', [RELEASE_NAMESPACE_LABEL]: namespace = '' } =
+    live.metadata.labels ?? {};
+  if (name === '' || namespace === '') return undefined;
+  if (!target.isHome && namespace !== labelValue(release.metadata.namespace ?? ''))
+    return `${name} in ${namespace}`;
+  const known = listedIn.getOrInsertComputed(scope, () => new Map());
+  const owners = known.getOrInsertComputed(`${namespace}/${name}`, () =>
+    readOtherOwners(scope, { namespace, name }),
+  );
+  const found = await owners;
+  return found.get(keyString(key)) ?? found.get(EVERY_OBJECT);
+}
+
+export type OwnerSearch = Pick<OwnershipScope, 'home' | 'target' | 'release'>;
+/** `NAME in NAMESPACE` of Releases, by the keys of their objects. */
+type Owners = ReadonlyMap<string, string>;
+
+const EVERY_OBJECT = '';
+
+/** A scope lasts for one check of all objects, of which thousands may have the same labels. */
+const listedIn = new WeakMap<OwnerSearch, Map<string, Promise<Owners>>>();
+
+async function readOtherOwners(
+  { home, release }: OwnerSearch,
+  { namespace, name }: { namespace: string; name: string },
+): Promise<Owners> {
+  const labelSelector = `${RELEASE_LABEL}=${name}`;
+  const { items } = await home.listAll<ReleaseInventory>(RESOURCES.ReleaseInventory, {
+    namespace,
+    labelSelector,
+  });
+  const isOther = (owner: { name: string }): boolean =>
+    owner.name !== release.metadata.name || namespace !== release.metadata.namespace;
+  if (items.length === 0 && isOther({ name })) {
+    // Any other Release would have restored its inventory at once.
+    const owner = await home
+      .get<Release>(RESOURCES.Release, { namespace, name })
+      .catch(unless(isNotFound, isForbidden));
+    const hasLostIt =
+      owner?.spec.suspend === true &&
+      owner.metadata.deletionTimestamp === undefined &&
+      (owner.status?.inventory?.entries ?? 0) > 0;
+    if (hasLostIt) return new Map([[EVERY_OBJECT, `${name} in ${namespace}`]]);
+  }
+  return new Map(
+    items.flatMap(({ metadata, spec }) => {
+      const owner = metadata.ownerReferences?.find(isOther);
+      if (owner === undefined) return [];
+      return spec.entries
+        .filter(({ handedOver }) => handedOver !== true)
+        .map((entry) => [keyString(entry), `${owner.name} in ${namespace}`] as const);
+    }),
+  );
+}
+
+/** Waiting for an object keeps it from being deleted, so the right to read it is not enough. */
+async function mayWrite({ client, discovery }: TargetCluster, key: ObjectKey): Promise<boolean> {
+  const resource = await discovery.resourceFor(key.group, key.kind);
+  if (resource === undefined) return false;
+  const tried = client.patch(resource, key, { type: 'merge', patch: {} }, { dryRun: true });
+  return (await tried.catch(unless(isForbidden, isNotFound))) !== undefined;
+}
+
+/** @returns undefined if the object or its type does not exist */
+export async function readLive(
+  { client, discovery }: TargetCluster,
+  key: ObjectKey,
+): Promise<KubeObject | undefined> {
+  const resource = await discovery.resourceFor(key.group, key.kind);
+  if (resource === undefined || (resource.namespaced && key.namespace === '')) return undefined;
+  return await client.get(resource, key).catch(unlessGone);
+}

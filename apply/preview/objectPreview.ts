@@ -1,0 +1,46 @@
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
+import type { Plan, PlannedObject } from '../../engine/plan/plan.ts';
+import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
+import type { ApplyError } from '../object/applyError.ts';
+import type { Sent } from '../object/object.ts';
+import type { OwnershipScope } from '../live/ownership.ts';
+
+/**
+ * What a sync does with an object. `leave`: it stays on the cluster although the source no longer has it; `refused`: the API server or
+ * another Release rejects it.
+ */
+export type PreviewAction = 'create' | 'change' | 'recreate' | 'delete' | 'leave' | 'unchanged' | 'refused';
+
+export interface ObjectPreview {
+  key: ObjectKey;
+  wave: number;
+  action: PreviewAction;
+  /** Why, or what else to know. */
+  remarks: string[];
+  /** Without what the API server itself sets. */
+  before?: KubeObject;
+  after?: KubeObject;
+  /** Absent if the source no longer has the object. */
+  rendered?: KubeObject;
+  /** With `refused`: the answer of the API server. */
+  error?: ApplyError;
+}
+
+export interface PreviewScope extends OwnershipScope {
+  render: ReleaseRender;
+  plan: Plan;
+  /** The render is a stored one, for a pin. */
+  isGoingBack: boolean;
+  signal: AbortSignal;
+  /** Called for each object that was tested. */
+  onTested?: () => void;
+}
+
+/** What the API server says about one object. */
+export interface TestedObject {
+  planned: PlannedObject;
+  /** The object as an apply would leave it. */
+  sent?: Sent;
+  /** Why it would be rejected. Without `sent` and `error`, the object can be tested only when others of the render are applied. */
+  error?: ApplyError;
+}

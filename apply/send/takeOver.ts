@@ -1,0 +1,103 @@
+import { FIELD_MANAGER } from '../../api/group.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { isOfOnce, LAST_APPLIED, takenOver, withoutShared } from '../../engine/drift/takeOver.ts';
+import type { ManagedFields } from '../../engine/drift/mark.ts';
+import { withEditsSpared, withIgnoredSpared } from '../../engine/drift/spared.ts';
+import { withUndoTaken } from '../../engine/drift/undo.ts';
+import { escapedKey } from '../../engine/objects/pointer.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import type { ApiResource } from '../../kube/resource.ts';
+import { despiteConflicts } from '../../kube/transport/errors.ts';
+import type { Sent } from '../object/object.ts';
+
+/** Attempts to write managedFields: other controllers may write the object at the same time. */
+const ATTEMPTS = 5;
+
+/**
+ * After an object was adopted, takes ownership of the fields that kubectl or another tool has set: the next apply removes those that the render does
+ * not have. Costs no request if there are none.
+ * @returns whether the object has to be applied again
+ * @throws ApiError, ConnectionError
+ */
+export async function takeOverFields(
+  client: KubeClient,
+  { resource, object: applied, isFilled }: Sent,
+  ignored: readonly string[] | undefined,
+  { hadRelease = false, signal }: { hadRelease?: boolean; signal: AbortSignal },
+): Promise<boolean> {
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
+    takenOver(withIgnoredSpared(withEditsSpared(live, hadRelease), ignored), FIELD_MANAGER, isFilled);
+  return await take(client, { resource, applied, ownersOf }, signal);
+}
+
+/** The same for what `kubectl rollout undo` has brought back. */
+export async function takeOverUndone(
+  client: KubeClient,
+  { resource, object: applied }: Pick<Sent, 'resource' | 'object'>,
+  ignored: readonly string[] | undefined,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
+    withUndoTaken(withIgnoredSpared(live, ignored), FIELD_MANAGER);
+  return await take(client, { resource, applied, ownersOf }, signal);
+}
+
+/** The same for the fields with which `update-policy: Once` has created it, after that policy has ended. */
+export async function takeOverCreated(
+  client: KubeClient,
+  { resource, object: applied }: Sent,
+  ignored: readonly string[] | undefined,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
+    takenOver(withIgnoredSpared(live, ignored), FIELD_MANAGER, true, isOfOnce);
+  return await take(client, { resource, applied, ownersOf }, signal);
+}
+
+interface Taking {
+  resource: ApiResource;
+  applied: KubeObject;
+  /** The new owners of its fields; undefined if they stay. */
+  ownersOf: (live: KubeObject) => ManagedFields[] | undefined;
+  patchOf?: (live: KubeObject, owners: ManagedFields[]) => object[];
+}
+
+async function take(
+  client: KubeClient,
+  { resource, applied, ownersOf, patchOf = takeOverPatch }: Taking,
+  signal: AbortSignal,
+): Promise<boolean> {
+  return await despiteConflicts(async (isFirst) => {
+    const live = isFirst ? applied : await client.get(resource, applied.metadata, { signal });
+    const managedFields = ownersOf(live);
+    if (managedFields === undefined) return !isFirst;
+    const patch = patchOf(live, managedFields);
+    const options = { fieldManager: FIELD_MANAGER, signal };
+    await client.patch(resource, live.metadata, { type: 'json', patch }, options);
+    return true;
+  }, ATTEMPTS);
+}
+
+/** A JSON patch that gives the fields of an object new owners, and removes kubectl's copy of its manifest. */
+export function takeOverPatch(live: KubeObject, managedFields: ManagedFields[]): object[] {
+  const patch = withOwners(live, managedFields);
+  if (live.metadata.annotations?.[LAST_APPLIED] === undefined) return patch;
+  return [...patch, { op: 'remove', path: `/metadata/annotations/${escapedKey(LAST_APPLIED)}` }];
+}
+
+/** Removes kubectl's ownership of fields that the render has too. The next apply would be too late: it may be the one that drops them. */
+export async function endSharing(
+  client: KubeClient,
+  { resource, object: applied }: Pick<Sent, 'resource' | 'object'>,
+  signal: AbortSignal,
+): Promise<void> {
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined => withoutShared(live, FIELD_MANAGER);
+  await take(client, { resource, applied, ownersOf, patchOf: withOwners }, signal);
+}
+
+export function withOwners({ metadata }: KubeObject, managedFields: object[]): object[] {
+  return [
+    { op: 'replace', path: '/metadata/managedFields', value: managedFields },
+    { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },
+  ];
+}
