@@ -13,7 +13,7 @@ import type { Clusters } from './clusters/clusters.ts';
 import { LatestReleases } from './latest.ts';
 import type { ObjectChange, TrackedObject } from './observer/trackedObject.ts';
 import { warnOfFight } from './release/outcome/events.ts';
-import { failureOf } from './release/outcome/failure.ts';
+import { describeUnexpected } from './release/outcome/failure.ts';
 import { isAssessed } from './release/health/health.ts';
 import { reconcile } from './release/reconcile.ts';
 import { isGenerated, isRestored, mayInherit } from './release/start/restored.ts';
@@ -311,7 +311,7 @@ export class ReleaseLoop {
 
   async #failed(release: Release, error: unknown, report: ReportError<Release>): Promise<void> {
     this.#services.metrics.reconciles.inc({ result: 'error' });
-    const failure = failureOf(this.#services, release, error);
+    const failure = describeUnexpected(this.#services, release, error);
     const reported = await report(failure);
     const { written } = reported ?? {};
     // An error that lasts must not hold up those that wait for its turn.

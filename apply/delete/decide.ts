@@ -24,7 +24,7 @@ import { type Deletable, LiveObjects, outlineOf } from '../live/liveObjects.ts';
 import { otherOwner, type OwnerSearch } from '../live/ownership.ts';
 import { finalizedInside, instancesLeft, instancesText, isKept, keptInside } from './containedObjects.ts';
 import { wantedNamespace } from '../object/targetNamespace.ts';
-import { withTies } from './relatedObjects.ts';
+import { reviseForRelated } from './relatedObjects.ts';
 import { isLastingHook } from '../../engine/render/chartObjects.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 
@@ -41,7 +41,7 @@ export async function decideDeletions(
   const checked: DeletionDecision[] = [];
   for (const decision of await decideEachAlone(scope, entries))
     checked.push(await withoutLosses(scope, decision));
-  return await withTies(scope, checked);
+  return await reviseForRelated(scope, checked);
 }
 
 /** The custom resources with finalizers that no entry lists, in those Namespaces among the entries that will be deleted. */

@@ -20,7 +20,7 @@ const DEPTH = 4;
  * Revises the decisions of a stage by what Kubernetes would make of them: it deletes an object with its owners, and never a volume whose
  * claim stays.
  */
-export async function withTies(
+export async function reviseForRelated(
   scope: DeletionScope,
   decisions: readonly DeletionDecision[],
 ): Promise<DeletionDecision[]> {

@@ -14,8 +14,9 @@ import {
 import { despiteConflicts } from '../../kube/transport/errors.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
-import { conditionOf, isFailure, readinessOf } from '../state/readiness.ts';
+import { releaseCondition, isFailure, readinessOf } from '../state/readiness.ts';
 import { rejectDeleted } from './release.ts';
+import { endedAs, supersededBy } from '../../api/syncResult.ts';
 
 /** A sync request that the controller has not handled yet. */
 export interface Asked {
@@ -126,7 +127,7 @@ export class SyncFollower {
     const renderRef = status.lastAttempted?.renderRef;
     this.#render ??= renderRef;
     if (renderRef === this.#render || renderRef === undefined) return undefined;
-    return `Superseded by a new version, ${renderRef}, before all objects were healthy`;
+    return supersededBy(`a new version, ${renderRef}, before all objects were healthy`);
   }
 
   #findWaiting({ metadata }: Release): boolean {
@@ -143,7 +144,7 @@ export class SyncFollower {
     const isOld = result === undefined && readyText(release) === this.#readyBefore;
     if (isFailure(reason) && !isOld) return { phase: 'failed', why: `${reason}: ${message}` };
     if (!isOld && failedJobOf(release) !== undefined)
-      return { phase: 'failed', why: `Degraded: ${conditionOf(release, 'Healthy')?.message ?? ''}` };
+      return { phase: 'failed', why: `Degraded: ${releaseCondition(release, 'Healthy')?.message ?? ''}` };
     if (result === undefined) return { phase: 'running' };
     const why = pinned(release) ?? this.#newRender(release) ?? failedRollout(release);
     if (why !== undefined) return { phase: 'failed', why };
@@ -154,14 +155,17 @@ export class SyncFollower {
 /** While a Release is pinned, a sync never applies the source. */
 function pinned({ spec, status = {} }: Release): string | undefined {
   if (spec.pin === undefined) return undefined;
-  return `Pinned: the Release stays at ${status.pin?.renderRef ?? 'the pinned version'}; its source is not applied`;
+  return endedAs(
+    'Pinned',
+    `the Release stays at ${status.pin?.renderRef ?? 'the pinned version'}; its source is not applied`,
+  );
 }
 
 /** A failed rollout counts as a failed sync, even if its objects become healthy later. */
 function failedRollout({ status = {} }: Release): string | undefined {
   const { rollout, lastAttempted } = status;
   if (rollout?.state !== 'Failed' || rollout.renderRef !== lastAttempted?.renderRef) return undefined;
-  return `RolloutFailed: ${rollout.message ?? ''}`;
+  return endedAs('RolloutFailed', rollout.message ?? '');
 }
 
 function isApplied(result: string): boolean {
@@ -169,5 +173,5 @@ function isApplied(result: string): boolean {
 }
 
 function readyText(release: Release): string {
-  return JSON.stringify(conditionOf(release, 'Ready') ?? {});
+  return JSON.stringify(releaseCondition(release, 'Ready') ?? {});
 }

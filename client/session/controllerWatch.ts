@@ -5,7 +5,7 @@ import type { Warn } from '../base/problem.ts';
 import { leaseOf, lifetimeMs, type Reconciled, silenceOf, withoutController } from '../state/liveness.ts';
 import {
   type Liveness,
-  placeOf,
+  splitLeaseName,
   readLiveness,
   silenceFor,
   warnOfSilence,
@@ -111,7 +111,7 @@ export class ControllerWatch {
   }
 
   async #watch(id: string): Promise<void> {
-    const { namespace, name } = placeOf(id);
+    const { namespace, name } = splitLeaseName(id);
     const { signal, warn } = this.#options;
     const refused = new AbortController();
     const scope = { namespace, fieldSelector: `metadata.name=${name}` };

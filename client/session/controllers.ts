@@ -19,14 +19,14 @@ export interface Liveness {
 }
 
 /** The namespace and name in `namespace/name`. */
-export function placeOf(lease: string): { namespace: string; name: string } {
+export function splitLeaseName(lease: string): { namespace: string; name: string } {
   const [namespace = '', name = ''] = lease.split('/');
   return { namespace, name };
 }
 
 /** Reads a Lease. Its age is measured by the clock of the API server, since those of this machine and the controller may be wrong. */
 export async function readLiveness({ transport }: Session, id: string, warn: Warn): Promise<Liveness> {
-  const { namespace, name } = placeOf(id);
+  const { namespace, name } = splitLeaseName(id);
   try {
     const path = resourcePath(LEASES, namespace, name);
     const { body, headers } = await transport.request({ method: 'GET', path });

@@ -5,7 +5,7 @@ import { summarise } from '../../engine/health/assessment.ts';
 import { summaryOf } from '../../engine/summary/standing.ts';
 import { nameUnhealthy } from '../../engine/waves/gate.ts';
 import { ofRecord } from '../../engine/waves/health.ts';
-import { conditionOf } from './readiness.ts';
+import { releaseCondition } from './readiness.ts';
 
 /** Says that nothing keeps the status of a Release current. */
 export function lastRunText({ status }: Release): string {
@@ -27,7 +27,7 @@ export function withHealthNow(release: Release, entries: readonly InventoryEntry
   const state = isWell ? 'True' : reason === 'AssessmentUnknown' ? 'Unknown' : 'False';
   const message = `${counts.healthy} of ${objects.length} objects healthy now${isWell ? '' : `: ${unhealthy}`}`;
   const counted = { ...release, status: { ...release.status, health: counts } };
-  const wasWell = conditionOf(release, 'Healthy')?.status === 'True';
+  const wasWell = releaseCondition(release, 'Healthy')?.status === 'True';
   const since = wasWell === isWell ? {} : { lastTransitionTime: now };
   const shown = (condition: Condition): Condition => {
     if (condition.type === 'Healthy' && objects.length > 0)

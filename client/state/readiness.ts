@@ -27,7 +27,7 @@ export interface Readiness {
   tone: Tone;
 }
 
-export function conditionOf(release: Release, type: ConditionType): Condition | undefined {
+export function releaseCondition(release: Release, type: ConditionType): Condition | undefined {
   return release.status?.conditions?.find((condition) => condition.type === type);
 }
 

@@ -10,7 +10,7 @@ import {
   type ObservedObject,
 } from '../../engine/waves/gate.ts';
 import { ofRecord, waveHealth, waveProgress } from '../../engine/waves/health.ts';
-import { conditionOf, readinessOf } from './readiness.ts';
+import { releaseCondition, readinessOf } from './readiness.ts';
 
 /** The progress of a wave. Times are in milliseconds since the epoch. */
 export type WaveStanding =
@@ -69,7 +69,9 @@ export function waveStates(release: Release, entries: readonly InventoryEntry[],
 
 /** The health in the inventory can be a second older than the status. */
 function isAllHealthy(release: Release): boolean {
-  return readinessOf(release).status === 'True' && conditionOf(release, 'Healthy')?.reason === 'AllHealthy';
+  return (
+    readinessOf(release).status === 'True' && releaseCondition(release, 'Healthy')?.reason === 'AllHealthy'
+  );
 }
 
 function asHealthy(entry: InventoryEntry): InventoryEntry {

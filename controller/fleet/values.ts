@@ -1,3 +1,5 @@
+// Reads a number for each member and each of `spec.gate.signals`: from a CEL expression on the member, or from Prometheus.
+// The gate (engine/fleet/evidence) compares these numbers with their limits. Signals that pods report are not read here.
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetSignal } from '../../api/fleet/signal.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -8,6 +10,7 @@ import { joinKey, type Queries } from './queries.ts';
 
 type Values = Pick<Member, 'values' | 'idle'>;
 type Prometheus = NonNullable<FleetSignal['prometheus']>;
+type Answer = ReturnType<Queries['resultsOf']>;
 
 const NONE: Values = { values: {}, idle: new Set() };
 
@@ -20,56 +23,103 @@ export interface SignalValues {
   isAsking: boolean;
 }
 
+/** The value of one signal for a member. `idle`: it has too little traffic to be judged. Undefined: the value is not known. */
+type ReadValue = (member: KubeObject) => number | 'idle' | undefined;
+
+/** The values of the series that belong to a member. Empty: Prometheus has none. Undefined: they are not known. */
+type ReadSeries = (member: KubeObject) => readonly number[] | undefined;
+
+interface Sources {
+  evaluate: (expression: string, member: KubeObject) => unknown;
+  /** Returns the latest answer at once. Queries run in the background. */
+  answerTo: (query: string, prometheus: Prometheus, isNeeded: boolean) => Answer;
+}
+
+interface SignalReader {
+  name: string;
+  read: ReadValue;
+  /** Its queries that the gate needs, and that have no answer. */
+  unanswered: { why: string; isAsking: boolean }[];
+}
+
+/** Prepares a reader for each signal. This happens once in a tick, which then reads thousands of members. */
 export function signalValues(
   fleet: Fleet,
   { expressions, queries }: { expressions: MemberExpressions; queries: Queries },
 ): SignalValues {
   const { namespace = '', name } = fleet.metadata;
-  const signals = (fleet.spec.gate?.signals ?? []).filter(({ pods }) => pods === undefined);
-  const found: SignalValues = { of: () => NONE, unanswered: undefined, isAsking: false };
-  if (signals.length === 0) return found;
-  const evaluate = (text: string, object: KubeObject) => expressions.evaluate(text, object, namespace);
-  /** The series of a member; undefined if they are not known. */
-  const joined = (signal: FleetSignal, query: string, prometheus: Prometheus) => {
-    const isNeeded = signal.onBreach !== 'Observe';
-    const results = queries.resultsOf(`${namespace}/${name}`, query, prometheus, isNeeded);
-    if ('why' in results && isNeeded) {
-      found.unanswered ??= `${signal.name}: ${results.why}`;
-      found.isAsking ||= results.isAsking;
-    }
-    const { join = {}, scope } = prometheus;
-    const all = 'why' in results ? undefined : [...results.values()].flat();
-    return (object: KubeObject): readonly number[] | undefined => {
-      if ('why' in results || scope === 'Fleet') return all;
-      const labels = Object.values(join).map((part) => textOf(evaluate(part, object)));
-      return labels.includes(undefined) ? undefined : (results.get(joinKey(labels as string[])) ?? []);
-    };
+  const sources: Sources = {
+    evaluate: (expression, member) => expressions.evaluate(expression, member, namespace),
+    answerTo: (...question) => queries.resultsOf(`${namespace}/${name}`, ...question),
   };
-  const readers = signals.map((signal): ((object: KubeObject) => number | 'idle' | undefined) => {
-    const { member = '', prometheus } = signal;
-    if (prometheus === undefined)
-      return (object) => worstOf([numberOf(evaluate(member, object)) ?? NaN], signal);
-    const { traffic, absent } = prometheus;
-    const seriesOf = joined(signal, prometheus.query, prometheus);
-    const trafficOf = traffic && joined(signal, traffic.query, prometheus);
-    return (object) => {
-      const requests = trafficOf?.(object)?.reduce((sum, one) => sum + (one || 0), 0);
-      if (requests !== undefined && requests < (traffic?.atLeast ?? 0)) return 'idle';
-      const series = seriesOf(object);
-      return series?.length === 0 && absent === 'Zero' ? 0 : worstOf(series ?? [], signal);
-    };
-  });
-  found.of = (object) => {
-    const values: Record<string, number> = {};
-    const idle = new Set<string>();
-    for (const [index, { name: signal }] of signals.entries()) {
-      const value = readers[index]?.(object);
-      if (value === 'idle') idle.add(signal);
-      else if (value !== undefined) values[signal] = value;
-    }
-    return { values, idle };
+  const readers = (fleet.spec.gate?.signals ?? [])
+    .filter(({ pods }) => pods === undefined)
+    .map((signal) =>
+      signal.prometheus === undefined
+        ? expressionReader(signal, sources)
+        : queryReader(signal, signal.prometheus, sources),
+    );
+  const unanswered = readers.flatMap((reader) => reader.unanswered);
+  return {
+    of: (member) => readMember(readers, member),
+    unanswered: unanswered[0]?.why,
+    isAsking: unanswered.some(({ isAsking }) => isAsking),
   };
-  return found;
+}
+
+function readMember(readers: readonly SignalReader[], member: KubeObject): Values {
+  if (readers.length === 0) return NONE;
+  const values: Record<string, number> = {};
+  const idle = new Set<string>();
+  for (const { name, read } of readers) {
+    const value = read(member);
+    if (value === 'idle') idle.add(name);
+    else if (value !== undefined) values[name] = value;
+  }
+  return { values, idle };
+}
+
+function expressionReader(signal: FleetSignal, { evaluate }: Sources): SignalReader {
+  const { name, member: expression = '' } = signal;
+  return {
+    name,
+    unanswered: [],
+    read: (member) => worstOf([numberOf(evaluate(expression, member)) ?? NaN], signal),
+  };
+}
+
+/** If a member has several series, the worst one counts. */
+function queryReader(signal: FleetSignal, prometheus: Prometheus, sources: Sources): SignalReader {
+  const { name, onBreach } = signal;
+  const { query, traffic, absent } = prometheus;
+  const isNeeded = onBreach !== 'Observe';
+  const answer = sources.answerTo(query, prometheus, isNeeded);
+  const trafficAnswer = traffic && sources.answerTo(traffic.query, prometheus, isNeeded);
+  const readSeries = joinToMembers(answer, prometheus, sources);
+  const readTraffic = trafficAnswer && joinToMembers(trafficAnswer, prometheus, sources);
+  const read: ReadValue = (member) => {
+    const requests = readTraffic?.(member)?.reduce((sum, one) => sum + (one || 0), 0);
+    if (requests !== undefined && requests < (traffic?.atLeast ?? 0)) return 'idle';
+    const series = readSeries(member);
+    return series?.length === 0 && absent === 'Zero' ? 0 : worstOf(series ?? [], signal);
+  };
+  const unanswered = [answer, trafficAnswer].flatMap((one) =>
+    isNeeded && one !== undefined && 'why' in one ? { ...one, why: `${name}: ${one.why}` } : [],
+  );
+  return { name, read, unanswered };
+}
+
+/** One query answers for all members. `join` has an expression for each label by which the series of a member are found. */
+function joinToMembers(answer: Answer, { join = {}, scope }: Prometheus, { evaluate }: Sources): ReadSeries {
+  if ('why' in answer) return () => undefined;
+  if (scope === 'Fleet') {
+    const all = [...answer.values()].flat();
+    return () => all;
+  }
+  return (member) => {
+    const labels = Object.values(join).map((expression) => textOf(evaluate(expression, member)));
+    return labels.every((label) => label !== undefined) ? (answer.get(joinKey(labels)) ?? []) : undefined;
+  };
 }
 
 /** Labels of Prometheus are texts. */

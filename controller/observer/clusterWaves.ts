@@ -7,7 +7,7 @@ import {
   type ClusterWavePlace,
   judgeClusterWave,
   lowerThan,
-  placeOf,
+  readWaveStrategy,
   type Standing,
   standingOf,
 } from '../../engine/waves/clusterWave.ts';
@@ -46,7 +46,7 @@ export class ClusterOrder {
 
   /** @returns true if others may be affected; call `changes` to find out which */
   learn(key: string, release: Release, written: Release = release): boolean {
-    this.#enter(key, placeOf(release));
+    this.#enter(key, readWaveStrategy(release));
     return this.#setStanding(key, worseStanding(release, written));
   }
 
@@ -154,7 +154,7 @@ export class ClusterWaves {
   ): ClusterVerdict {
     const cluster = clusterOf(release);
     const verdict = judgeClusterWave(
-      { ...placeOf(release), ...render },
+      { ...readWaveStrategy(release), ...render },
       this.#orders.get(cluster)?.standings ?? [],
       now,
     );
@@ -171,7 +171,7 @@ export class ClusterWaves {
   below(release: Release): string[] {
     const { namespace = '' } = release.metadata;
     const standings = this.#orders.get(clusterOf(release))?.standings ?? [];
-    return lowerThan(placeOf(release), standings).map(({ name }) => `${namespace}/${name}`);
+    return lowerThan(readWaveStrategy(release), standings).map(({ name }) => `${namespace}/${name}`);
   }
 
   /** Collects changes until the next tick: a list may report thousands at once. */

@@ -22,7 +22,7 @@ import { migrate } from './start/migrate.ts';
 import { type Rendered, renderRelease } from './renderRelease.ts';
 import type { Result } from './outcome/result.ts';
 import { rollBack } from './rollBack.ts';
-import { failureOf, type Decided, decideFirst, type Rolling } from './health/rollout.ts';
+import { whyRolloutFailed, type Decided, decideFirst, type Rolling } from './health/rollout.ts';
 import { sync } from './sync.ts';
 import { whileSuspended, whileUnapplied } from './unapplied.ts';
 import { takeOver } from './start/takeOver.ts';
@@ -35,7 +35,7 @@ import { takeOver } from './start/takeOver.ts';
  * 3. At the deadline of a healthy render, its pods are checked for crashes.
  *    The rollout is decided by what is known about the objects: apply the render, apply the last healthy one in its place, or, in manual
  *    mode, apply nothing.
- * 4. A sync waits for its dependencies and for lower cluster waves, asks the API server by a dry run, and runs the preSync hooks. Then it applies
+ * 4. A sync (sync.ts) waits for its dependencies and for lower cluster waves, asks the API server by a dry run, and runs the preSync hooks. Then it applies
  *    wave after wave. A wave whose predecessor is not healthy ends the reconcile; the next one skips what is applied already. When all
  *    waves are applied, objects that the render no longer has are pruned, and the postSync hooks run.
  * 5. The rollout is decided again by the health of the applied objects. If it has failed, the last healthy render is applied in one step.
@@ -85,7 +85,13 @@ async function rollOut(
   try {
     await hooks.observe();
     const decided = await decideFirst(rolling);
-    const { apply, ...tried } = await STEPS[decided.apply](rolling, decided);
+    const { apply, ...tried }: Decided =
+      decided.apply === 'lastHealthy'
+        ? decided
+        : decided.apply === 'render'
+          ? await sync(rolling, decided)
+          : await checkDrift(rolling, decided);
+    // A sync decides again after its waves, so it too can ask for the last healthy render.
     const ended =
       apply === 'lastHealthy' ? await rollBack(rolling, tried) : requestResultOf(run, apply, tried);
     done = merged(merged(tried, ended), { requeueAt: hooks.requeueAt });
@@ -94,15 +100,6 @@ async function rollOut(
   }
   return { ...opened, ...done, hooks: hooks.record, ...inFleet(run, current, done) };
 }
-
-/** The step for each decision. Each one may decide again. */
-const STEPS: Readonly<
-  Record<Decided['apply'], (rolling: Rolling, decided: Decided) => Decided | Promise<Decided>>
-> = {
-  render: sync,
-  nothing: checkDrift,
-  lastHealthy: (_, decided) => decided,
-};
 
 /** Continues the stored attempt, or starts one for a sync request. */
 async function openRollout(
@@ -137,7 +134,7 @@ function requestResultOf(
   { rollout, stop }: Findings<'rollout'>,
 ): Findings<'requestResult' | 'rolloutFailure'> {
   if (stop !== undefined) return {};
-  const why = failureOf(release, rollout);
+  const why = whyRolloutFailed(release, rollout);
   return {
     ...(apply === 'render' && { requestResult: APPLIED }),
     ...(why !== undefined && { rolloutFailure: why }),

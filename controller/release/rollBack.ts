@@ -6,13 +6,14 @@ import { Halt } from '../base/halt.ts';
 import { haltOf, stopOf } from '../base/haltOf.ts';
 import { applyRender, type Applied } from './applying/apply.ts';
 import { withoutForeign } from './applying/handOver.ts';
-import { type Found, type Findings } from './outcome/found.ts';
+import type { Found, Findings } from './outcome/found.ts';
 import { loadEarlier } from './rendering/render.ts';
-import { failureOf, type Rolling } from './health/rollout.ts';
+import { whyRolloutFailed, type Rolling } from './health/rollout.ts';
 import { OwnershipConflict } from '../../apply/cluster/errors.ts';
 import { firstLines } from '../../api/text.ts';
 import { inOneStep } from '../../engine/rollout/renders.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
+import { endedAs } from '../../api/syncResult.ts';
 
 /** Maximum number of objects that a message names. */
 const NAMED = 10;
@@ -30,8 +31,8 @@ export async function rollBack(rolling: Rolling, before: Found): Promise<RolledB
   const { run, hooks } = rolling;
   const { rollout } = before;
   const to = before.healthy ?? run.stored.release.status?.lastHealthy;
-  const why = failureOf(run.release, rollout) ?? '';
-  const result = { requestResult: `RolledBack: ${why}`, rolloutFailure: why };
+  const why = whyRolloutFailed(run.release, rollout) ?? '';
+  const result = { requestResult: endedAs('RolledBack', why), rolloutFailure: why };
   const attempt = to && (await storeRollback(rolling, to.renderRef, { ...before, ...result }));
   await hooks.rolledBack();
   const applied = await applyLastHealthy(rolling, to, before.jobs ?? rolling.jobs).catch(

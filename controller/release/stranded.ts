@@ -23,6 +23,7 @@ import { earliest, type Found, merged } from './outcome/found.ts';
 import { appliedObjects, isWhollyApplied } from './rendering/listing.ts';
 import { loadEarlier, type Records, recordsOf } from './rendering/render.ts';
 import { applyEarlier, asHalt } from './rollBack.ts';
+import { endedAs } from '../../api/syncResult.ts';
 
 /** The back-off of the Release is that of the version which is not applied, so this step has a timer of its own (ms). */
 const RETRY_MS = 10_000;
@@ -197,7 +198,7 @@ async function goBack(run: ReleaseRun, records: Records, found: Settled): Promis
     ? {
         attempt: { renderRef, kind: 'Rollback', startedAt: stranded.startedAt, dryRunPassed: true },
         ...(stored.release.status?.attempt?.request && {
-          requestResult: `RolledBack: ${stranded.message ?? ''}`,
+          requestResult: endedAs('RolledBack', stranded.message ?? ''),
         }),
       }
     : {};

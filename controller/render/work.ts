@@ -7,7 +7,8 @@ import {
   type KnownRenders,
 } from '../../engine/render/job.ts';
 import { restoredResult } from '../../engine/render/releaseRender.ts';
-import { chartSteps, type IdentifyStep, type TemplateStep } from '../../source/chart/steps.ts';
+import { chartSteps } from '../../source/chart/steps.ts';
+import type { IdentifyStep, TemplateStep } from '../../source/chart/stepData.ts';
 import type { Recipe } from '../../source/pipeline/build.ts';
 import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
 import { type Decryption, withDecryption } from '../../source/sops/decryption.ts';

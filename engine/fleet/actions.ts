@@ -8,7 +8,7 @@ import { timestamp } from '../status/conditions.ts';
 import type { StatusChange } from './rollout/look.ts';
 import { nextName } from './rollout/names.ts';
 import { statusWrites } from './state/news.ts';
-import { withReady } from './rollout/running.ts';
+import { withReady } from './rollout/summary.ts';
 import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
 import { completedVersions } from './members/completed.ts';
 import { declaredVersion, declaresAnother, oldest } from './state/edits.ts';
@@ -18,6 +18,7 @@ import { beginning, divergedIn } from './converged.ts';
 import { stopped } from './state/healthyTime.ts';
 import { firstUnapproved, unapprovedWaves } from './state/holds.ts';
 import { closureAt } from '../time/windows.ts';
+import { PAUSED_BY } from '../../api/storedPhrases.ts';
 
 /** What a verb does: the writes of one object, or the result if there is nothing to write. */
 type Effect = { writes: Write[] } | { done: string } | { refused: string };
@@ -94,7 +95,7 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
   Pause: onRollout(({ status = {} }, { spec }, situation) => {
     if (status.state === 'Paused') return { refused: 'the rollout is already paused' };
     const at = timestamp(situation.now);
-    const message = `paused by ${spec.actor ?? 'an operator'}: ${spec.reason}`;
+    const message = `${PAUSED_BY} ${spec.actor ?? 'an operator'}: ${spec.reason}`;
     return {
       state: 'Paused',
       pause: { by: 'Operator', wave: status.wave ?? 0, message, at },

@@ -8,6 +8,7 @@ import { isNew, lacks, type Member, runs } from './members/member.ts';
 import { isAway } from './evidence/budget.ts';
 import { isStillBehind } from './members/updates.ts';
 import { currentRollout, type Situation, type Write } from './state/situation.ts';
+import { EXCEPT_FOR } from '../../api/storedPhrases.ts';
 
 // The condition Converged of a Fleet.
 
@@ -97,5 +98,5 @@ function completedText({ members, updateOf }: Situation, { spec: { version } }: 
   const parts = [...groups].flatMap(([why, those]) =>
     why === undefined ? [] : `${those.length} ${why}: ${firstLines(those, NAMED, nameOf).join(', ')}`,
   );
-  return `all members run ${version}${parts.length === 0 ? '' : `, except for ${parts.join('; ')}`}`;
+  return `all members run ${version}${parts.length === 0 ? '' : `${EXCEPT_FOR}${parts.join('; ')}`}`;
 }

@@ -9,7 +9,8 @@ import { joinWaves } from './join.ts';
 import type { Verdicts } from './evidence/gate.ts';
 import type { Memory } from './evidence/memory.ts';
 import { statusWrites } from './state/news.ts';
-import { continueRollout, withReady } from './rollout/running.ts';
+import { continueRollout } from './rollout/running.ts';
+import { withReady } from './rollout/summary.ts';
 import {
   currentRollout,
   isActive,

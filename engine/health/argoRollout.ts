@@ -1,6 +1,7 @@
 import { anyKind } from './anyKind.ts';
 import { healthy, phrases, share, unknown } from './assessment.ts';
 import type { HealthCheck } from './subject.ts';
+import { WORKLOAD_PAUSED } from '../../api/storedPhrases.ts';
 
 /** A Rollout of Argo. Its condition Healthy is False while it waits to be promoted, and for as long as it keeps the old pods after that. */
 export const argoRollout: HealthCheck = (subject) => {
@@ -10,7 +11,9 @@ export const argoRollout: HealthCheck = (subject) => {
   if (found.state === 'Degraded' || available < wanted) return found;
   const phase = status.text('phase');
   if (phase === 'Paused' && found.state !== 'Healthy')
-    return unknown(phrases('paused until it is promoted, or its step ends', status.text('message')));
+    return unknown(
+      phrases(`${WORKLOAD_PAUSED} until it is promoted, or its step ends`, status.text('message')),
+    );
   const isPromoted = phase === 'Healthy' && found.by === 'condition Healthy';
   return isPromoted ? { ...found, ...healthy(share(wanted, wanted, 'replica', 'available')) } : found;
 };

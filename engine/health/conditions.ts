@@ -20,7 +20,7 @@ export interface ObjectCondition {
  * @param owner the map that contains `conditions`: a status, or an entry of a list in it
  * @throws ShapeError if the list is malformed or contains the type twice
  */
-export function conditionOf(owner: Fields, type: string): ObjectCondition | undefined {
+export function findCondition(owner: Fields, type: string): ObjectCondition | undefined {
   const [found, second] = owner.list('conditions').filter((fields) => fields.text('type') === type);
   if (second !== undefined) throw new ShapeError(second.path, `the only condition ${type}`);
   return found && readStrictly(found);
@@ -92,7 +92,7 @@ export function explain({ type, status, reason, message }: ObjectCondition): str
  * False is Degraded after a minute.
  */
 export function unmet(subject: Subject, owner: Fields, type: string, prefix = ''): Assessment | undefined {
-  const condition = conditionOf(owner, type);
+  const condition = findCondition(owner, type);
   if (condition === undefined) return progressing(phrases(prefix, `condition ${type} is not set yet`));
   if (isStale(condition, subject)) return staleness(condition);
   if (isTrue(condition)) return undefined;

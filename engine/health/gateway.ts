@@ -7,19 +7,19 @@ import {
   progressing,
   type Assessment,
 } from './assessment.ts';
-import { conditionOf, explain, isStale, isTrue, readConditions, unmet } from './conditions.ts';
+import { findCondition, explain, isStale, isTrue, readConditions, unmet } from './conditions.ts';
 import type { Fields, HealthCheck, Subject } from './subject.ts';
 
 const found = (finding: Assessment | undefined): finding is Assessment => finding !== undefined;
 
 /** Same as unmet, for conditions that an implementation may omit. */
 function unmetIfSet(subject: Subject, owner: Fields, type: string, prefix = ''): Assessment | undefined {
-  return conditionOf(owner, type) && unmet(subject, owner, type, prefix);
+  return findCondition(owner, type) && unmet(subject, owner, type, prefix);
 }
 
 /** Checks a condition that is True if something is wrong. */
 function raised(subject: Subject, owner: Fields, type: string, prefix: string): Assessment | undefined {
-  const condition = conditionOf(owner, type);
+  const condition = findCondition(owner, type);
   if (!isTrue(condition) || isStale(condition, subject)) return undefined;
   return degradedAfter(`${prefix}: ${explain(condition)}`, condition.since, subject.now);
 }

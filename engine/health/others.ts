@@ -10,15 +10,15 @@ import {
   share,
   unknown,
 } from './assessment.ts';
-import { conditionOf, conditionsOf, explain, isTrue } from './conditions.ts';
+import { findCondition, conditionsOf, explain, isTrue } from './conditions.ts';
 import { setbacksIn } from './saidByConditions.ts';
 import { Fields, type HealthCheck, ShapeError, type Subject } from './subject.ts';
 
 export const customResourceDefinition: HealthCheck = ({ status }) => {
-  const names = conditionOf(status, 'NamesAccepted');
+  const names = findCondition(status, 'NamesAccepted');
   if (names?.status === 'False') return degraded(explain(names));
   if (!isTrue(names)) return progressing('its names are not accepted yet');
-  const established = conditionOf(status, 'Established');
+  const established = findCondition(status, 'Established');
   if (established?.status === 'False' && established.reason !== 'Installing')
     return degraded(explain(established));
   return isTrue(established) ? healthy('established') : progressing('not established yet');
@@ -26,7 +26,7 @@ export const customResourceDefinition: HealthCheck = ({ status }) => {
 
 /** Never Degraded, because the backend of an unavailable APIService may still be starting. */
 export const apiService: HealthCheck = ({ status }) => {
-  const available = conditionOf(status, 'Available');
+  const available = findCondition(status, 'Available');
   if (available === undefined) return progressing('its availability has not been checked yet');
   return isTrue(available) ? healthy('available') : progressing(explain(available));
 };
@@ -107,10 +107,10 @@ const MAX_ANNOTATION = 64 * 1024;
 
 export const horizontalPodAutoscaler: HealthCheck = (subject) => {
   const owner = conditionsOwner(subject);
-  const able = conditionOf(owner, 'AbleToScale');
+  const able = findCondition(owner, 'AbleToScale');
   if (able === undefined) return progressing('its controller has not processed it yet');
   if (!isTrue(able)) return degradedAfter(explain(able), able.since, subject.now, METRICS_GRACE_MS);
-  const active = conditionOf(owner, 'ScalingActive');
+  const active = findCondition(owner, 'ScalingActive');
   if (active === undefined) return progressing('no metrics are available yet');
   if (active.reason === 'ScalingDisabled') return healthy('idle: its target is scaled to 0');
   // No other version would bring them, and its target keeps running.

@@ -8,7 +8,7 @@ import {
   unknown,
   type Assessment,
 } from './assessment.ts';
-import { conditionOf, explain, isTrue } from './conditions.ts';
+import { findCondition, explain, isTrue } from './conditions.ts';
 import { byPhase } from './others.ts';
 import type { Fields, Subject } from './subject.ts';
 
@@ -39,7 +39,7 @@ export const pod = byPhase({
 });
 
 function running(subject: Subject): Assessment {
-  if (!isTrue(conditionOf(subject.status, 'Ready'))) return waiting(subject);
+  if (!isTrue(findCondition(subject.status, 'Ready'))) return waiting(subject);
   // Like a Job, a pod that is meant to end is only done when it has.
   const isOneShot = ['Never', 'OnFailure'].includes(subject.spec.text('restartPolicy'));
   return isOneShot ? progressing('running: it has not completed yet') : healthy('ready');
@@ -47,13 +47,13 @@ function running(subject: Subject): Assessment {
 
 function waiting(subject: Subject): Assessment {
   const { status, metadata, now } = subject;
-  const ready = conditionOf(status, 'Ready');
+  const ready = findCondition(status, 'Ready');
   const stuck = containers(status).find(
     (container) => STUCK.has(reasonOf(container)) || hasCrashed(container),
   );
   if (stuck) return degradedAfter(trouble(stuck), ready?.since ?? metadata.time('creationTimestamp'), now);
 
-  const scheduled = conditionOf(status, 'PodScheduled');
+  const scheduled = findCondition(status, 'PodScheduled');
   if (scheduled?.status === 'False') return progressing(phrases('not scheduled', explain(scheduled)));
   const starting = containers(status).find((container) => reasonOf(container) !== '');
   if (starting) return progressing(trouble(starting));

@@ -11,8 +11,9 @@ import {
   unknown,
   type Assessment,
 } from './assessment.ts';
-import { conditionOf, explain, isTrue } from './conditions.ts';
+import { findCondition, explain, isTrue } from './conditions.ts';
 import { Fields, type HealthCheck, type Subject } from './subject.ts';
+import { WORKLOAD_PAUSED } from '../../api/storedPhrases.ts';
 
 export const daemonSet: HealthCheck = ({ spec, status }) => {
   if (!status.has('desiredNumberScheduled')) return progressing('its pods have not been counted yet');
@@ -36,9 +37,10 @@ export const daemonSet: HealthCheck = ({ spec, status }) => {
 
 /** Checks `paused` first, because the progress deadline does not apply while a Deployment is paused. */
 export const deployment: HealthCheck = ({ spec, status, now }) => {
-  if (spec.flag('paused')) return unknown('paused: set spec.paused to false to continue the rollout');
+  if (spec.flag('paused'))
+    return unknown(`${WORKLOAD_PAUSED}: set spec.paused to false to continue the rollout`);
 
-  const rollout = conditionOf(status, 'Progressing');
+  const rollout = findCondition(status, 'Progressing');
   if (rollout?.status === 'False' && rollout.reason === 'ProgressDeadlineExceeded')
     return degraded(explain(rollout));
 
@@ -47,7 +49,7 @@ export const deployment: HealthCheck = ({ spec, status, now }) => {
   const updated = status.count('updatedReplicas');
   const ready = status.count('readyReplicas');
   const available = status.count('availableReplicas');
-  const failure = conditionOf(status, 'ReplicaFailure');
+  const failure = findCondition(status, 'ReplicaFailure');
   const why = isTrue(failure) ? explain(failure) : '';
 
   if (updated < wanted) return progressing(phrases(share(updated, wanted, 'replica', 'updated'), why));
@@ -57,7 +59,7 @@ export const deployment: HealthCheck = ({ spec, status, now }) => {
   if (all < wanted) return progressing(phrases(share(all, wanted, 'replica', 'created'), why));
   if (ready < wanted) {
     const message = phrases(share(ready, wanted, 'replica', 'ready'), why);
-    const outage = conditionOf(status, 'Available');
+    const outage = findCondition(status, 'Available');
     // After a complete rollout, Kubernetes no longer checks the deadline.
     if (rollout?.reason !== 'NewReplicaSetAvailable' || outage?.status !== 'False')
       return progressing(message);
@@ -65,7 +67,7 @@ export const deployment: HealthCheck = ({ spec, status, now }) => {
     return degradedAfter(message, outage.since ?? Infinity, now, deadlineMs);
   }
   if (available < wanted) return progressing(share(available, wanted, 'replica', 'available'));
-  if (!isTrue(conditionOf(status, 'Available'))) return progressing('condition Available is not True yet');
+  if (!isTrue(findCondition(status, 'Available'))) return progressing('condition Available is not True yet');
   return healthy(wanted === 0 ? 'scaled to 0' : share(available, wanted, 'replica', 'available'));
 };
 
@@ -79,10 +81,10 @@ export const KUEUE_QUEUE = 'kueue.x-k8s.io/queue-name';
 
 /** A Job is Healthy only when it is complete, whereas kstatus treats a running Job as current. */
 export const job: HealthCheck = ({ metadata, spec, status }) => {
-  const failed = conditionOf(status, 'Failed');
+  const failed = findCondition(status, 'Failed');
   if (isTrue(failed)) return degraded(explain(failed));
-  if (isTrue(conditionOf(status, 'Complete'))) return healthy('complete');
-  const failing = conditionOf(status, 'FailureTarget');
+  if (isTrue(findCondition(status, 'Complete'))) return healthy('complete');
+  const failing = findCondition(status, 'FailureTarget');
   if (isTrue(failing))
     return progressing(phrases('failing, its pods are being terminated', explain(failing)));
   const queue = metadata.map('labels').text(KUEUE_QUEUE);
@@ -113,13 +115,13 @@ export function isJob({ group, kind }: Pick<ObjectKey, 'group' | 'kind'>): boole
 export function jobEndOf({ apiVersion, kind, status }: KubeObject): JobEnd | undefined {
   if (!isJob({ group: groupOf(apiVersion), kind })) return undefined;
   const fields = new Fields(status, 'status');
-  if (isTrue(conditionOf(fields, 'Complete'))) return 'Complete';
-  return isTrue(conditionOf(fields, 'Failed')) ? 'Failed' : undefined;
+  if (isTrue(findCondition(fields, 'Complete'))) return 'Complete';
+  return isTrue(findCondition(fields, 'Failed')) ? 'Failed' : undefined;
 }
 
 /** Health of ReplicaSets and ReplicationControllers, which have the same status. */
 export const replicaSet: HealthCheck = ({ spec, status }) => {
-  const failure = conditionOf(status, 'ReplicaFailure');
+  const failure = findCondition(status, 'ReplicaFailure');
   if (isTrue(failure)) return progressing(explain(failure));
 
   const wanted = spec.count('replicas', 1);

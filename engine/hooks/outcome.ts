@@ -2,7 +2,7 @@ import { HEALTH, HEALTH_IGNORE, SYNC_TIMEOUT } from '../../api/annotations.ts';
 import { formatDuration } from '../../api/duration.ts';
 import { keyOf, type KubeObject } from '../../api/object.ts';
 import { assess, isIgnored, type OwnRule } from '../health/assess.ts';
-import { conditionOf, explain, isTrue } from '../health/conditions.ts';
+import { findCondition, explain, isTrue } from '../health/conditions.ts';
 import { Fields } from '../health/subject.ts';
 import { textAt, valueAt } from '../objects/pointer.ts';
 import { deadlineSeconds, HOOK_RUN } from './job.ts';
@@ -42,8 +42,8 @@ export function outcomeOf(
   if (!runsToEnd(keyOf(job))) return outcomeByHealth(job, clock, rules);
   if (job.kind === 'Pod') return outcomeOfPod(job, clock);
   const status = new Fields(job, '').map('status');
-  if (isTrue(conditionOf(status, 'Complete'))) return { state: 'Succeeded', message: '' };
-  const failed = conditionOf(status, 'Failed');
+  if (isTrue(findCondition(status, 'Complete'))) return { state: 'Succeeded', message: '' };
+  const failed = findCondition(status, 'Failed');
   if (isTrue(failed)) {
     const isTooLong = failed.reason === 'DeadlineExceeded' && hasHookDeadline(job, clock);
     return { state: 'Failed', message: isTooLong ? tooLong(clock) : explain(failed) };

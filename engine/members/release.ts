@@ -1,3 +1,5 @@
+// Lets a Release be a member of a Fleet. The Fleet writes a version into its spec, together with a sync request that has the id of the
+// attempt. From the status, it reads whether the request is taken, which version runs, and whether that is healthy or has failed.
 import { FLEET_ATTEMPT, SYNC } from '../../api/annotations.ts';
 import { FLEET_DEFAULTS, MAX_SUPERSEDED } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
@@ -23,50 +25,85 @@ export const RELEASE_MEMBERS: MemberAdapter = {
       versionAt(object, members.versionPath ?? FLEET_DEFAULTS.versionPath).version,
     ),
   slotOf: fieldSlotOf,
-  patch: (object, members, change) => patchOf(object as Release, members, change),
+  patch: (object, members, change) => patchVersion(object as Release, members, change),
 };
 
+/** @param version the one that its spec asks for */
 export function readRelease(
   release: Release,
   members: MembersSpec,
   version: string | undefined,
 ): MemberState {
   const { metadata, spec, status = {} } = release;
-  const {
-    versionPath = FLEET_DEFAULTS.versionPath,
-    observedVersionPath = FLEET_DEFAULTS.observedVersionPath,
-  } = members;
-  const id = metadata.annotations?.[FLEET_ATTEMPT];
-  const waiting = waitingRequest(release);
-  const isTaken = id !== undefined && waiting?.id !== id && waiting?.supersedes.includes(id) !== true;
-  const isByReport = observedVersionPath === FLEET_DEFAULTS.observedVersionPath;
-  const said = isByReport ? undefined : versionAt(release, observedVersionPath).version;
-  const reports = spec.healthAssessment?.report !== undefined;
-  const health = conditionOf(status.conditions, 'Healthy');
-  const isAssessed = health !== undefined && health.reason !== 'NotAssessed';
-  // A Fleet has a state and a budget of its own for members that it cannot reach.
-  const isWell = health?.status === 'True' || wasHealthyBeforeOutage(status);
-  const isHealthy = isAssessed ? isWell && health.observedGeneration === metadata.generation : undefined;
+  const attemptId = metadata.annotations?.[FLEET_ATTEMPT];
+  const isTaken = attemptId !== undefined && !isStillWaiting(release, attemptId);
+  const { running, reports, isAskedForVersion } = readRunningVersion(release, members, version);
   const { pods, message, isUnnamed = version === undefined } = status.inFleet ?? {};
-  const isRunning = isApplied(release) && pods !== 'Old' && pods !== 'Replaced';
   const ready = conditionOf(status.conditions, 'Ready');
   return {
-    ...{ version, isTaken, reports },
-    running: said ?? (isRunning && (isByReport || !reports) ? version : undefined),
-    // The version of a chart or a commit is not the one that pods report.
-    isAskedForVersion: reports && isByReport && !versionPath.startsWith('/spec/source/'),
-    failure: isTaken || id === undefined ? failureOf(release) : undefined,
-    isHealthy: hasUnexpectedError(status.conditions) ? false : isHealthy,
-    isDegraded: health?.reason === 'Degraded',
+    version,
+    isTaken,
+    reports,
+    running,
+    isAskedForVersion,
+    // Until the Release has taken the Fleet's request, a failure in its status is from an earlier version.
+    failure: isTaken || attemptId === undefined ? readFailure(release) : undefined,
+    isHealthy: readHealth(release),
+    isDegraded: conditionOf(status.conditions, 'Healthy')?.reason === 'Degraded',
     heldBy: spec.suspend === true ? 'suspended' : spec.pin === undefined ? undefined : 'pinned',
     isManual: spec.syncPolicy?.mode === 'Manual',
     isEmpty: pods === 'None',
     pods: pods === 'None' ? undefined : pods,
-    // The controller of the Release replaces such pods.
+    // The reconcile of a Release replaces the stuck pods of a StatefulSet itself.
     isStuck: false,
-    unnamedIn: isUnnamed ? status.lastSuccessful?.renderRef.slice(7, 23) : undefined,
+    unnamedIn: isUnnamed ? status.lastSuccessful?.renderRef.slice('sha256:'.length).slice(0, 16) : undefined,
     detail: firstLineOf(ready?.status === 'True' ? (message ?? ready.message) : ready?.message),
   };
+}
+
+/** Whether a sync request, or a later one that has replaced it, is not handled yet. */
+function isStillWaiting(release: Release, id: string): boolean {
+  const waiting = waitingRequest(release);
+  return waiting !== undefined && (waiting.id === id || waiting.supersedes.includes(id));
+}
+
+/**
+ * If the Fleet names a field by `observedVersionPath`, that field says which version runs. Otherwise the wanted version runs once it is
+ * applied and the pods are its own. Pods that report their version can still correct that (`isAskedForVersion`).
+ */
+function readRunningVersion(
+  release: Release,
+  members: MembersSpec,
+  wanted: string | undefined,
+): Pick<MemberState, 'running' | 'reports' | 'isAskedForVersion'> {
+  const {
+    versionPath = FLEET_DEFAULTS.versionPath,
+    observedVersionPath = FLEET_DEFAULTS.observedVersionPath,
+  } = members;
+  const reports = release.spec.healthAssessment?.report !== undefined;
+  const pods = release.status?.inFleet?.pods;
+  const applied = isApplied(release) && pods !== 'Old' && pods !== 'Replaced' ? wanted : undefined;
+  if (observedVersionPath !== FLEET_DEFAULTS.observedVersionPath) {
+    // Without reports, the field may never be filled.
+    const running = versionAt(release, observedVersionPath).version ?? (reports ? undefined : applied);
+    return { running, reports, isAskedForVersion: false };
+  }
+  // The version of a chart or a commit is not the one that pods report.
+  return {
+    running: applied,
+    reports,
+    isAskedForVersion: reports && !versionPath.startsWith('/spec/source/'),
+  };
+}
+
+/** Whether the present generation is healthy; undefined if health is not assessed. */
+function readHealth({ metadata, status = {} }: Release): boolean | undefined {
+  if (hasUnexpectedError(status.conditions)) return false;
+  const health = conditionOf(status.conditions, 'Healthy');
+  if (health === undefined || health.reason === 'NotAssessed') return undefined;
+  // An outage of its cluster is not held against the version. A Fleet has a separate budget for unreachable members.
+  const isHealthy = health.status === 'True' || wasHealthyBeforeOutage(status);
+  return isHealthy && health.observedGeneration === metadata.generation;
 }
 
 function waitingRequest({ metadata, status }: Release): SyncRequest | undefined {
@@ -83,6 +120,7 @@ function isApplied({ metadata, status }: Release): boolean {
   );
 }
 
+/** Reasons that only a change or a new sync request ends. */
 const FINAL: ReadonlySet<string> = new Set(['WaveFailed', 'RolloutFailed', 'DryRunFailed', 'HookFailed']);
 /** Reasons for which a version is not even tried. */
 const NOT_TRIED: ReadonlySet<string> = new Set([
@@ -93,7 +131,8 @@ const NOT_TRIED: ReadonlySet<string> = new Set([
   'AccessDenied',
 ]);
 
-function failureOf(release: Release): Failure | undefined {
+/** Why the present generation has failed: before it was tried, while it was applied, or by its health afterwards. */
+function readFailure(release: Release): Failure | undefined {
   const { metadata, status = {} } = release;
   const [ready, applied] = (['Ready', 'Applied'] as const)
     .map((type) => conditionOf(status.conditions, type))
@@ -101,6 +140,7 @@ function failureOf(release: Release): Failure | undefined {
   if (ready !== undefined && NOT_TRIED.has(ready.reason) && applied?.status !== 'True')
     return {
       reason: ready.reason,
+      // The first line is only a summary.
       message: ready.message.slice(ready.message.indexOf('\n') + 1),
       mayPass: true,
     };
@@ -113,14 +153,14 @@ function failureOf(release: Release): Failure | undefined {
   if (FINAL.has(reason)) return { reason, message, mayPass: false };
   if (reason === 'ApplyFailed') return { reason, message, mayPass: true };
   const { state, startedAt = '', message: why = '' } = status.rollout ?? {};
-  const isNew = last === undefined || Date.parse(startedAt) >= Date.parse(last.at);
-  if (isNew && (state === 'Failed' || state === 'RolledBack'))
+  const isOfLastRequest = last === undefined || Date.parse(startedAt) >= Date.parse(last.at);
+  if (isOfLastRequest && (state === 'Failed' || state === 'RolledBack'))
     return { reason: state, message: why, mayPass: false };
   return undefined;
 }
 
-/** The version, and the request to sync it, which replaces a waiting one. */
-function patchOf(
+/** Sets the version, and requests a sync of it. */
+function patchVersion(
   release: Release,
   { versionPath = FLEET_DEFAULTS.versionPath }: MembersSpec,
   { version, attempt }: MemberChange,
@@ -134,6 +174,7 @@ function patchOf(
   );
 }
 
+/** The sync annotation for an attempt. It names the waiting requests that it replaces, so that their clients can follow it. */
 export function requestFor(release: Release, { id, isForced }: NonNullable<MemberChange['attempt']>): string {
   const waiting = waitingRequest(release);
   return formatSyncRequest({

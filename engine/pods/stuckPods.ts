@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
-import { conditionOf, isTrue } from '../health/conditions.ts';
+import { findCondition, isTrue } from '../health/conditions.ts';
 import { Fields } from '../health/subject.ts';
 
 export interface Sparing {
@@ -26,7 +26,7 @@ export function stuckPods(
       ownerReferences.some(({ uid }) => uid === set.metadata.uid) &&
       Number(name.slice(name.lastIndexOf('-') + 1)) >= partition &&
       !spared.includes(labels['controller-revision-hash'] ?? '') &&
-      !isTrue(conditionOf(new Fields(ofPod, 'status'), 'Ready'))
+      !isTrue(findCondition(new Fields(ofPod, 'status'), 'Ready'))
     );
   });
 }

@@ -1,10 +1,10 @@
 import type { Release } from '../../api/release.ts';
-import { placeOf } from '../fleet/members/member.ts';
+import { readPlacement } from '../fleet/members/member.ts';
 import { planWaves } from '../fleet/members/waves.ts';
 import { isLeftOut, nameOf, type Scene } from './situation.ts';
 
 type Places = Pick<Scene, 'set' | 'spec' | 'live'>;
-type Place = ReturnType<typeof placeOf>;
+type Place = ReturnType<typeof readPlacement>;
 
 /** Each decision asks several times for each Release. */
 const known = new WeakMap<Release, { wanted: Release; of: object; place: Place }>();
@@ -40,11 +40,11 @@ export function firstWaveOf(
 /** As in the Fleet, a Release that is left out comes last in its wave. */
 function placeFor({ set, spec, live }: Places, wanted: Release): Place {
   const release = live.get(nameOf(wanted));
-  if (release === undefined) return placeOf(wanted, spec);
+  if (release === undefined) return readPlacement(wanted, spec);
   const before = known.get(release);
   if (before?.wanted === wanted && before.of === set.spec) return before.place;
   const place = {
-    ...placeOf(release, spec, wanted),
+    ...readPlacement(release, spec, wanted),
     ...(isLeftOut(release) && { usage: Number.MAX_SAFE_INTEGER }),
   };
   known.set(release, { wanted, of: set.spec, place });

@@ -3,6 +3,7 @@ import type { Attempt, Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
 import { objectsOfWave, type Plan } from '../plan/plan.ts';
 import { endRequests, type SyncStatus, withoutRequest } from './syncRequests.ts';
+import { supersededBy } from '../../api/syncResult.ts';
 
 // `status.attempt` names what is being applied. It is stored before the first hook or object, so that the next reconcile continues
 // if this one is interrupted. Without an attempt, the render is applied.
@@ -27,7 +28,7 @@ export function continueAttempt(
   const isOver = stored !== undefined && (isUnpinned(release) || !isFor(release, renderRef));
   const attempt = isOver ? undefined : stored;
   if (request === undefined)
-    return { attempt, sync: isOver ? endRequests(sync, `Superseded by ${renderRef}`) : sync };
+    return { attempt, sync: isOver ? endRequests(sync, supersededBy(renderRef)) : sync };
   const { id, force } = request;
   const continued = force || attempt === undefined ? undefined : withoutRequest(attempt);
   const isNew = force || isUnpinned(release) || !isApplied;

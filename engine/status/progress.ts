@@ -37,7 +37,11 @@ export interface AppliedRender {
  * What one reconcile has done and found, as far as it came. A part that is absent leaves the status as it was; one that is
  * undefined removes its field.
  */
-export interface Progress {
+export interface Progress
+  extends OfRender, OfAttempt, OfWaves, OfObjects, OfDecision, OfUnapplied, OfEnding {}
+
+/** Found by reading and rendering the source. */
+interface OfRender {
   /** Of the source that was fetched. */
   revision?: string;
   /** The remote bases that were fetched with it. */
@@ -49,39 +53,63 @@ export interface Progress {
   /** Undefined if the source is no chart. */
   chart?: CurrentChart | undefined;
   pin?: ReleaseStatus['pin'] | undefined;
+  /** Whether the render has pods that have to keep running; absent if the reconcile has not come to its objects. */
+  hasPods?: boolean;
+}
+
+/** Decided before the first object is sent, and continued by the hooks. */
+interface OfAttempt {
   sync?: ReleaseStatus['sync'] | undefined;
   attempt?: Attempt | undefined;
   hooks?: HookRecord;
-  rollout?: Rollout | undefined;
-  stranded?: Stranded;
-  /** A render whose objects are all healthy. */
-  healthy?: RenderId | undefined;
-  /** Whether the render has pods that have to keep running; absent if the reconcile has not come to its objects. */
-  hasPods?: boolean;
-  /** `NotAssessed`: there is no spec.healthAssessment. */
-  health?: RenderHealth | 'NotAssessed';
-  /** The health, and what is applied, are those of an earlier render, so they say nothing about a new generation. */
-  isOfEarlier?: true;
-  /** See `status.awaited`. */
-  awaited?: readonly string[];
-  bringsReleases?: true;
+}
+
+/** Done by the waves and the prune. */
+interface OfWaves {
   waves?: readonly WaveProgress[] | undefined;
+  applied?: AppliedRender;
   jobs?: readonly JobRecord[];
+  /** A line for each object that could not go back to an earlier version. */
+  notRestored?: readonly string[];
   inventory?: { entries: number; shards: number };
   /** The entries of the inventory that wait to be deleted. */
   waiting?: readonly InventoryEntry[];
-  applied?: AppliedRender;
-  inFleet?: ReleaseStatus['inFleet'] | undefined;
-  /** Whether the render before the applied one could be applied again. */
-  rollbackReady?: Observation;
-  /** A line for each object that could not go back to an earlier version. */
-  notRestored?: readonly string[];
+}
+
+/** Observed on the live objects. */
+interface OfObjects {
+  /** `NotAssessed`: there is no spec.healthAssessment. */
+  health?: RenderHealth | 'NotAssessed';
+  /** A render whose objects are all healthy. */
+  healthy?: RenderId | undefined;
   /** One line about objects that differ from the applied render; empty if none does. */
   drift?: string;
-  /** Result of the active sync request. */
-  requestResult?: string;
+  inFleet?: ReleaseStatus['inFleet'] | undefined;
+}
+
+/** Decided about the rollout. */
+interface OfDecision {
+  rollout?: Rollout | undefined;
   /** Why the rollout failed. */
   rolloutFailure?: string;
+  /** Result of the active sync request. */
+  requestResult?: string;
+  /** Whether the render before the applied one could be applied again. */
+  rollbackReady?: Observation;
+}
+
+/** Found while the render is not applied. */
+interface OfUnapplied {
+  /** See `status.awaited`. */
+  awaited?: readonly string[];
+  bringsReleases?: true;
+  stranded?: Stranded;
+  /** The health, and what is applied, are those of an earlier render, so they say nothing about a new generation. */
+  isOfEarlier?: true;
+}
+
+/** Added when the status is written. */
+interface OfEnding {
   /** Why the reconcile ended early. */
   stop?: Stop | undefined;
   /** What Ready says while the reconcile continues; absent at its end, when the other conditions decide. */

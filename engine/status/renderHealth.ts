@@ -4,6 +4,7 @@ import { type HealthSummary, summarise } from '../health/assessment.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
 import { nameUnhealthy, type ObjectHealth, type ObservedObject } from '../waves/gate.ts';
 import { conditionOf } from './conditions.ts';
+import { WORKLOAD_PAUSED } from '../../api/storedPhrases.ts';
 
 /** Health of an object for the render; undefined while it is not applied for it. */
 export type HealthOf = (key: ObjectKey) => ObjectHealth | undefined;
@@ -31,7 +32,7 @@ export function healthOfRender(plan: Plan, healthOf: HealthOf): RenderHealth {
   const unhealthy = objects.filter(({ health }) => health !== undefined && health.state !== 'Healthy');
   const reason = summary.reason === 'AllHealthy' && missing > 0 ? 'Progressing' : summary.reason;
   const message = messageOf(objects.length, unhealthy, missing);
-  const isPaused = states.some((one) => one.state === 'Unknown' && one.message.startsWith('paused'));
+  const isPaused = states.some((one) => one.state === 'Unknown' && one.message.startsWith(WORKLOAD_PAUSED));
   return {
     ...summary,
     reason,

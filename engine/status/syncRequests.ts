@@ -4,6 +4,7 @@ import { MAX_ACTOR, SYNC_HISTORY } from '../../api/limits.ts';
 import type { Attempt, Release, ReleaseStatus } from '../../api/release.ts';
 import { parseSyncRequest, type SyncRequest } from '../../api/syncRequest.ts';
 import type { Stop } from './stop.ts';
+import { supersededBy } from '../../api/syncResult.ts';
 
 export type SyncStatus = NonNullable<ReleaseStatus['sync']>;
 type Handled = NonNullable<SyncStatus['recent']>[number];
@@ -54,7 +55,7 @@ export function withRequestTaken(release: Release, request: SyncRequest, now: st
     ...(by === undefined ? {} : { by: by.slice(0, MAX_ACTOR) }),
     ...(supersedes.length === 0 ? {} : { supersedes: [...supersedes] }),
   };
-  const { recent = [] } = endRequests(status.sync, `Superseded by ${id}`) ?? {};
+  const { recent = [] } = endRequests(status.sync, supersededBy(id)) ?? {};
   const next: ReleaseStatus = { ...status, sync: { recent: [taken, ...recent].slice(0, SYNC_HISTORY) } };
   if (status.attempt !== undefined) next.attempt = withoutRequest(status.attempt);
   return next;

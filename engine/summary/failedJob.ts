@@ -1,5 +1,5 @@
-import { describe } from '../../api/object.ts';
 import type { JobRecord, Release } from '../../api/release.ts';
+import { objectInState } from '../../api/storedPhrases.ts';
 
 /** A Job that has failed stays Degraded, so nothing can make this version healthy. */
 export function failedJobOf({ status = {} }: Release): JobRecord | undefined {
@@ -10,6 +10,6 @@ export function failedJobOf({ status = {} }: Release): JobRecord | undefined {
     ({ result, renderRef, namespace, name }) =>
       result === 'Failed' &&
       renderRef === lastAttempted?.renderRef &&
-      message.includes(`${describe({ group: 'batch', kind: 'Job', namespace, name })} (Degraded`),
+      message.includes(objectInState({ group: 'batch', kind: 'Job', namespace, name }, 'Degraded')),
   );
 }

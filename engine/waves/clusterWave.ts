@@ -58,7 +58,7 @@ export interface ClusterWavePlace {
 }
 
 /** Reads `spec.syncPolicy.waveStrategy`. The timeout is ignored unless the strategy is waitForHealthyWithTimeout. */
-export function placeOf({
+export function readWaveStrategy({
   metadata,
   spec,
 }: Pick<Release, 'spec'> & Partial<Pick<Release, 'metadata'>>): ClusterWavePlace {
@@ -145,7 +145,7 @@ export function standingOf(release: Release): Standing | undefined {
   const isCutOff = (why === 'ClusterUnavailable' || isPaused) && wasHealthyBeforeOutage(release.status);
   return {
     name,
-    wave: placeOf(release).wave,
+    wave: readWaveStrategy(release).wave,
     isApplied: isTrue(release, 'Applied'),
     isHealthy: isTrue(release, 'Healthy'),
     changedAt: Date.parse(changedAt) || 0,

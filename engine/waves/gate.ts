@@ -4,9 +4,10 @@ import type { SyncStrategy } from '../../api/annotations.ts';
 import { formatDuration, limitText, parseDuration } from '../../api/duration.ts';
 import type { HealthState } from '../../api/healthRules.ts';
 import type { StageName } from '../../api/inventory.ts';
-import { describe, type ObjectKey } from '../../api/object.ts';
+import type { ObjectKey } from '../../api/object.ts';
 import { defined } from '../objects/value.ts';
 import { objectsOfWave, type PlannedObject, type PlannedWave } from '../plan/plan.ts';
+import { objectInState } from '../../api/storedPhrases.ts';
 
 /** How a failed wave changes the status of a Release. */
 export interface WaveFailure {
@@ -89,14 +90,10 @@ function headline({ gate, since, until }: ClosedGate, { waiting, previous }: Gat
 /** Lists at most five objects with their state and its reason. */
 export function nameUnhealthy(unhealthy: readonly ObservedObject[]): string {
   const named = firstLines(unhealthy, NAMED, ({ key, health }) => {
-    const why = health === undefined ? 'not assessed yet' : stateText(health);
-    return `${describe(key)} (${why})`;
+    const { state = 'not assessed yet', message = '' } = health ?? {};
+    return `${objectInState(key, state)}${message === '' ? '' : `: ${message}`})`;
   });
   return named.join('; ');
-}
-
-function stateText({ state, message }: NonNullable<ObservedObject['health']>): string {
-  return message === '' ? state : `${state}: ${message}`;
 }
 
 /** Formats epoch milliseconds as `2026-05-01T10:05:00Z`. */

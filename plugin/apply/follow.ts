@@ -18,6 +18,7 @@ import { printable, wrap } from '../../client/text/text.ts';
 import { NO_METRICS } from '../../engine/health/assessment.ts';
 import { causeIn, Causes, inShort, shortDigests } from './causes.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
+import { readEnding } from '../../api/syncResult.ts';
 
 /** For a controller that nobody has seen. */
 const PATIENCE_MS = 15_000;
@@ -217,7 +218,7 @@ async function reportFailure(
   const isTold = news.length < lines.length;
   const [summary = ''] = (conditionOf(release.status?.conditions, 'Ready')?.message ?? '').split('\n');
   const problem = new CliProblem(
-    `the rollout of ${name} in ${namespace} ${why.startsWith('RolledBack:') ? 'was rolled back' : 'failed'}`,
+    `the rollout of ${name} in ${namespace} ${readEnding(why) === 'RolledBack' ? 'was rolled back' : 'failed'}`,
     {
       why: [...news, ...(isTold ? [`${summary} The cause is shown above.`.trim()] : [])].flatMap((line) =>
         io.stderr.isTTY ? line : wrap(line, LOG_WIDTH - '  why: '.length),

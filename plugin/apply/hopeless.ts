@@ -2,7 +2,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { SyncState } from '../../client/act/sync.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import { clusterOf, placeOf } from '../../engine/waves/clusterWave.ts';
+import { clusterOf, readWaveStrategy } from '../../engine/waves/clusterWave.ts';
 import { dependenciesOf } from '../../engine/waves/dependencies.ts';
 import type { SyncView } from '../release/syncPage.ts';
 
@@ -31,7 +31,8 @@ function isNext(release: Release, views: readonly SyncView[]): boolean {
   const { reason } = readinessOf(release);
   const needed = views.filter(({ release: other }) =>
     reason === 'WaitingForClusterWave'
-      ? clusterOf(other) === clusterOf(release) && placeOf(other).wave < placeOf(release).wave
+      ? clusterOf(other) === clusterOf(release) &&
+        readWaveStrategy(other).wave < readWaveStrategy(release).wave
       : reason === 'WaitingForDependency' &&
         dependenciesOf(release).some(({ key }) => key === storeKey(other)),
   );

@@ -5,7 +5,8 @@ import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
 import type { SyncState } from '../../client/act/sync.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
-import { conditionOf, isFailure, readinessOf, reasonOf } from '../../client/state/readiness.ts';
+import { releaseCondition, isFailure, readinessOf, reasonOf } from '../../client/state/readiness.ts';
+import { endedAs } from '../../api/syncResult.ts';
 
 /** What a command has written. */
 export interface Written {
@@ -43,13 +44,15 @@ export function verdictOn(release: Release, written: Written, rolledBackMs: numb
     if (isFailure(reason)) return failed(`${reason}: ${message}`);
     const deadlineMs = parseDuration(spec.healthAssessment?.deadline ?? '') ?? 0;
     return rolledBackMs > deadlineMs
-      ? failed(`RolledBack: ${why}\nthat version is not healthy either`)
+      ? failed(endedAs('RolledBack', `${why}\nthat version is not healthy either`))
       : RUNNING;
   }
   if (ready === 'True' && (state ?? 'Succeeded') === 'Succeeded') return { phase: 'done' };
   const isFailing = isFailure(reason) || failedJobOf(release) !== undefined || state === 'Failed';
   if (!isFailing || isRollbackAhead(release)) return RUNNING;
-  return failed(reasonOf(release) === 'RolloutFailed' ? `RolloutFailed: ${why}` : `${reason}: ${message}`);
+  return failed(
+    reasonOf(release) === 'RolloutFailed' ? endedAs('RolloutFailed', why) : `${reason}: ${message}`,
+  );
 }
 
 function failed(why: string): SyncState {
@@ -63,7 +66,7 @@ function isBeforeRequest(release: Release, { release: before, request }: Written
     ({ id, supersedes = [] }) => id === request || supersedes.includes(request),
   );
   if (taken === undefined) return true;
-  const ready = (one: Release): string => JSON.stringify(conditionOf(one, 'Ready'));
+  const ready = (one: Release): string => JSON.stringify(releaseCondition(one, 'Ready'));
   return taken.result === undefined && ready(release) === ready(before);
 }
 

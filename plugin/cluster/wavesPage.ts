@@ -5,7 +5,7 @@ import {
   type ClusterWavePlace,
   judgeClusterWave,
   newRenderOf,
-  placeOf,
+  readWaveStrategy,
   standingOf,
 } from '../../engine/waves/clusterWave.ts';
 import { readyCell } from '../page/readiness.ts';
@@ -42,7 +42,7 @@ export function rankReleases(releases: readonly Release[], now: Date): RankedRel
   const standings = releases.flatMap((release) => standingOf(release) ?? []);
   return releases
     .map((release): RankedRelease => {
-      const place = { ...placeOf(release), ...newRenderOf(release.spec, release.status ?? {}) };
+      const place = { ...readWaveStrategy(release), ...newRenderOf(release.spec, release.status ?? {}) };
       return { release, place, verdict: judgeClusterWave(place, standings, now.getTime()) };
     })
     .sort((a, b) => a.place.wave - b.place.wave || (nameOf(a) < nameOf(b) ? -1 : 1));

@@ -6,7 +6,7 @@ import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { fleetStandingOf } from '../../engine/summary/fleetStanding.ts';
 import { type Standing, STATES, type StateName } from '../../engine/summary/standing.ts';
 import { driftIn } from '../../engine/status/conditions.ts';
-import { placeOf } from '../../engine/waves/clusterWave.ts';
+import { readWaveStrategy } from '../../engine/waves/clusterWave.ts';
 import { failingText } from '../fleet/whyPage.ts';
 import { type WhyReport, whyReport } from '../../client/why/whyReport.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
@@ -49,7 +49,7 @@ export function releaseRow(release: Release, inventory: InventoryView | undefine
     version: versionText(release),
     source: printable(sourceText(release.spec.source)),
     ...(editedUntil !== undefined && { editedUntil }),
-    place: { cluster: release.spec.clusterRef?.name ?? '', wave: placeOf(release).wave },
+    place: { cluster: release.spec.clusterRef?.name ?? '', wave: readWaveStrategy(release).wave },
     ...(readiness.since === undefined ? {} : { since: readiness.since }),
     ...(until === undefined
       ? {}

@@ -22,7 +22,7 @@ import { MAX_SHARDS } from '../../client/session/inventory.ts';
 import type { Session } from '../../client/session/session.ts';
 import { serverTime } from '../../client/session/serverTime.ts';
 import type { StateName } from '../../engine/summary/standing.ts';
-import { conditionOf } from '../../client/state/readiness.ts';
+import { releaseCondition } from '../../client/state/readiness.ts';
 import { standingNow } from './rows.ts';
 
 const BACKOFF = { baseMs: 500, maxMs: 3_000 };
@@ -142,7 +142,7 @@ export class Watched {
   /** UIDs of the Releases that have failed. There may be thousands of others, so it is kept until one changes. */
   ailing(): ReadonlySet<string | undefined> {
     const isAiling = (release: Release): boolean =>
-      conditionOf(release, 'Ready')?.status === 'False' && AILING.has(standingNow(release).state);
+      releaseCondition(release, 'Ready')?.status === 'False' && AILING.has(standingNow(release).state);
     return (this.#ailing ??= new Set(
       this.#releases
         .list()

@@ -7,16 +7,17 @@ import { field, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table } from '../page/table.ts';
 import { ago } from '../../client/text/text.ts';
 import { type FleetState, MAX_NAMED } from '../../client/fleet/read.ts';
-import { conditionOf } from './table.ts';
+import { fleetCondition } from './table.ts';
 import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import { span } from '../../client/text/span.ts';
+import { EXCEPT_FOR } from '../../api/storedPhrases.ts';
 
 /** The page of `fleet status`: what the Fleet does, and how far each wave is. */
 export function fleetPage(state: FleetState, page: Page): string[] {
   const { fleet, rollout } = state;
   const { name, namespace = '' } = fleet.metadata;
   const subject = `Fleet ${name} in ${namespace}`;
-  const ready = conditionOf(fleet, 'Ready');
+  const ready = fleetCondition(fleet, 'Ready');
   if (rollout?.status === undefined || ready?.status !== 'True') {
     const why =
       ready === undefined
@@ -132,8 +133,8 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
 
 export function leftBehind({ fleet, members }: FleetState): string {
   // The records end with their rollout. The condition says whether any exception is left.
-  const { reason, message = '' } = conditionOf(fleet, 'Converged') ?? {};
-  if (reason === 'Completed' && !message.includes(', except for ')) return '';
+  const { reason, message = '' } = fleetCondition(fleet, 'Converged') ?? {};
+  if (reason === 'Completed' && !message.includes(EXCEPT_FOR)) return '';
   const behind = members.filter(({ state }) => state === 'Failed' || state === 'Unreachable');
   const names = behind.slice(0, MAX_NAMED).map((one) => `${storeKey(one)} (${one.state.toLowerCase()})`);
   return named(names, behind.length);

@@ -20,14 +20,14 @@ function columns(wide: boolean, now: Date): Column<Fleet>[] {
     {
       header: 'READY',
       cell: (fleet) => {
-        const status = conditionOf(fleet, 'Ready')?.status ?? 'Unknown';
+        const status = fleetCondition(fleet, 'Ready')?.status ?? 'Unknown';
         return { text: status, tone: READY_TONES[status] };
       },
     },
     { header: 'VERSION', cell: ({ status }) => status?.version ?? '-' },
     {
       header: 'STATE',
-      cell: (fleet) => stateCell(conditionOf(fleet, 'Converged')?.reason),
+      cell: (fleet) => stateCell(fleetCondition(fleet, 'Converged')?.reason),
     },
     { header: 'WAVE', cell: ({ status }) => String(status?.wave ?? '-'), dropAt: 2 },
     {
@@ -42,11 +42,11 @@ function columns(wide: boolean, now: Date): Column<Fleet>[] {
 }
 
 function messageOf(fleet: Fleet): string {
-  const ready = conditionOf(fleet, 'Ready');
-  return (ready?.status === 'True' ? conditionOf(fleet, 'Converged') : ready)?.message ?? '';
+  const ready = fleetCondition(fleet, 'Ready');
+  return (ready?.status === 'True' ? fleetCondition(fleet, 'Converged') : ready)?.message ?? '';
 }
 
-export function conditionOf(fleet: Fleet, type: 'Ready' | 'Converged'): Condition | undefined {
+export function fleetCondition(fleet: Fleet, type: 'Ready' | 'Converged'): Condition | undefined {
   if (type === 'Ready') return fleetReady(fleet);
   return fleet.status?.conditions?.find((condition) => condition.type === type);
 }

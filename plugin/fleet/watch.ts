@@ -11,7 +11,7 @@ import type { Session } from '../../client/session/session.ts';
 import { type FleetState, stateOf } from '../../client/fleet/read.ts';
 import { showProgress } from '../page/progress.ts';
 import { fleetPage } from './statusPage.ts';
-import { conditionOf } from './table.ts';
+import { fleetCondition } from './table.ts';
 
 /** `fleet status NAME --watch`: shows the Fleet until the user interrupts it or the Fleet is deleted. */
 export async function watchFleet(invocation: Invocation): Promise<number> {
@@ -59,8 +59,8 @@ export async function followFleet<T>(
 }
 
 function lineOf({ fleet }: FleetState): string {
-  const ready = conditionOf(fleet, 'Ready');
-  const converged = ready?.status === 'True' ? conditionOf(fleet, 'Converged') : undefined;
+  const ready = fleetCondition(fleet, 'Ready');
+  const converged = ready?.status === 'True' ? fleetCondition(fleet, 'Converged') : undefined;
   const { reason = '', message = '' } = converged ?? ready ?? {};
   return `${fleet.status?.version ?? ''} ${reason}: ${message}`.trim();
 }

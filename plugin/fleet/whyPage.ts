@@ -7,14 +7,14 @@ import { field, headline, type Page, paragraph } from '../page/page.ts';
 import { endText, leftBehind, leftOutText } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';
-import { conditionOf } from './table.ts';
+import { fleetCondition } from './table.ts';
 
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
 export function whyPage(state: FleetState & { causes: Causes }, page: Page): string[] {
   const { fleet, rollout } = state;
   const { name, namespace = '' } = fleet.metadata;
   const subject = `Fleet ${name} in ${namespace}`;
-  const ready = conditionOf(fleet, 'Ready');
+  const ready = fleetCondition(fleet, 'Ready');
   const signals = signalsOf(fleet.spec);
   if (ready?.status !== 'True' || rollout?.status === undefined)
     return [
@@ -32,7 +32,7 @@ export function whyPage(state: FleetState & { causes: Causes }, page: Page): str
       paragraph(line.startsWith('kubectl') ? { ...page, width: Infinity } : page, line, '  '),
     ),
   ];
-  const converged = conditionOf(fleet, 'Converged');
+  const converged = fleetCondition(fleet, 'Converged');
   if (converged?.reason === 'Diverged')
     return [
       ...headline(page, subject, ` has completed ${rollout.spec.version}, but ${converged.message}`, 'warn'),

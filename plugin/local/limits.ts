@@ -3,7 +3,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import type { Session } from '../../client/session/session.ts';
-import { conditionOf } from '../../client/state/readiness.ts';
+import { releaseCondition } from '../../client/state/readiness.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { dependenciesOf } from '../../engine/waves/dependencies.ts';
 
@@ -35,10 +35,10 @@ export async function refuseUnwellDependency(
   for (const { key, strategy, namespace, name } of dependenciesOf(release)) {
     if (strategy === 'waitForApplied' || change.company.some((one) => storeKey(one) === key)) continue;
     const other = await reader.find({ namespace, name });
-    if (other?.status?.local === undefined || conditionOf(other, 'Healthy')?.reason !== 'AllHealthy')
+    if (other?.status?.local === undefined || releaseCondition(other, 'Healthy')?.reason !== 'AllHealthy')
       continue;
     const { HealthNow } = await import('../../client/session/healthNow.ts');
-    const healthy = conditionOf((await new HealthNow(reader.session).of(other)).shown, 'Healthy');
+    const healthy = releaseCondition((await new HealthNow(reader.session).of(other)).shown, 'Healthy');
     if (healthy?.status === 'True') continue;
     throw new CliProblem(
       `Release ${release.metadata.name} depends on ${key}, which is not healthy now, so nothing was changed`,

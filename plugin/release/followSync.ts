@@ -12,6 +12,7 @@ import { type Asked, requestSync, SyncFollower, type SyncState } from '../../cli
 import { showProgress } from '../page/progress.ts';
 import { askedData, askedText } from './asked.ts';
 import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
+import { readEnding } from '../../api/syncResult.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
@@ -100,7 +101,7 @@ async function resultText(
 function failed(release: Release, result: string): CliProblem {
   const { name, namespace = '' } = release.metadata;
   const { reason, message } = readinessOf(release);
-  const isStuck = result.startsWith('RolledBack:') && (reason === 'ApplyFailed' || reason === 'Retrying');
+  const isStuck = readEnding(result) === 'RolledBack' && (reason === 'ApplyFailed' || reason === 'Retrying');
   const why = isStuck ? `${reason}: ${message}` : result;
   const remedies = remediesOf(release, why);
   return new CliProblem(`the sync of ${name} in ${namespace} failed`, {
@@ -112,13 +113,10 @@ function failed(release: Release, result: string): CliProblem {
 function remediesOf(release: Release, why: string): string[] {
   const { name, namespace = '' } = release.metadata;
   const sync = `kubectl convoy release sync ${name} -n ${namespace}`;
-  if (why.startsWith('Superseded by')) return [`to wait for the new version: ${sync} --wait`];
-  return remedyFor(reasonOf(why) ?? readinessOf(release).reason, { ...patientOf(release), hooks: [] });
-}
-
-/** The outcome of a sync may differ from the Ready condition, for example if the rollout failed but is still progressing. */
-function reasonOf(why: string): string | undefined {
-  return ['RolloutFailed', 'RolledBack', 'Pinned'].find((reason) => why.startsWith(`${reason}:`));
+  // The ending of a sync may differ from the condition Ready: a rollout can fail while its objects still progress.
+  const ending = readEnding(why);
+  if (ending === 'Superseded') return [`to wait for the new version: ${sync} --wait`];
+  return remedyFor(ending ?? readinessOf(release).reason, { ...patientOf(release), hooks: [] });
 }
 
 function timeoutProblem(release: Release, limitMs: number): CliProblem {

@@ -3,7 +3,7 @@ import type { Release } from '../../api/release.ts';
 import { getObjects } from '../page/list.ts';
 import { readyCell } from '../page/readiness.ts';
 import { type Cell, type Column, listTable } from '../page/table.ts';
-import { conditionOf, readinessOf, toneOf } from '../../client/state/readiness.ts';
+import { releaseCondition, readinessOf, toneOf } from '../../client/state/readiness.ts';
 import { ageOf, shortDigest } from '../../client/text/text.ts';
 
 /** The table of `release get`, with the same columns as `kubectl get releases`. */
@@ -41,7 +41,7 @@ const WIDE: readonly Column<Release>[] = [
 ];
 
 function conditionCell(release: Release, type: 'Applied' | 'Healthy'): Cell {
-  const condition = conditionOf(release, type);
+  const condition = releaseCondition(release, type);
   return condition === undefined ? { text: '-' } : { text: condition.status, tone: toneOf(condition) };
 }
 

@@ -9,7 +9,7 @@ import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/rem
 import { statusLine, READY_WORDS } from '../page/readiness.ts';
 import { type Column, table } from '../page/table.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
-import { conditionOf, readinessOf, reasonOf, toneOf } from '../../client/state/readiness.ts';
+import { releaseCondition, readinessOf, reasonOf, toneOf } from '../../client/state/readiness.ts';
 import { runningRender, waveStates } from '../../client/state/waveStates.ts';
 import { ageOf, ago, shortDigest, type Tone } from '../../client/text/text.ts';
 import { waveTable } from '../waves/page.ts';
@@ -224,7 +224,7 @@ function renders(release: Release, page: Page): string[] {
   const { status = {} } = release;
   const { lastAttempted, lastSuccessful, lastHealthy } = status;
   const stage = lastAttempted?.failure?.stage;
-  const isAssessed = conditionOf(release, 'Healthy')?.reason !== 'NotAssessed';
+  const isAssessed = releaseCondition(release, 'Healthy')?.reason !== 'NotAssessed';
   const rows: [what: string, record: Partial<RenderRecord> | undefined, remark: string][] = [
     ['tried  ', lastAttempted, stage === undefined ? '' : `, failed at ${stage}`],
     ['applied', lastSuccessful, ''],

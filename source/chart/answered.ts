@@ -3,7 +3,8 @@ import type { ChartOutput } from '../../engine/chart/chart.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import { answer, asIfOfHelm, type ChartCluster, editedOn, MAX_ANSWERS, objectsOn } from './cluster.ts';
-import type { ChartSteps, Surveyed, TemplateStep } from './steps.ts';
+import type { ChartSteps } from './steps.ts';
+import type { Surveyed, TemplateStep } from './stepData.ts';
 
 export type Step = Omit<TemplateStep, 'answers' | 'secrets' | 'running'> &
   Partial<Pick<TemplateStep, 'running'>>;

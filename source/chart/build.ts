@@ -13,7 +13,7 @@ import { answered, type Answering, type Step } from './answered.ts';
 import type { ChartCluster } from './cluster.ts';
 import { helmRecordOf } from './helmRecords.ts';
 import type { ChartWork } from './files.ts';
-import type { Identified, Surveyed } from './steps.ts';
+import type { Identified, Surveyed } from './stepData.ts';
 
 /** What differs between the controller, `release diff` and the offline commands. */
 export interface ChartContext extends Answering {

@@ -8,7 +8,7 @@ import { witnessesAmong } from '../../engine/objects/installed.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import type { FoundInstallation } from '../../engine/status/installation.ts';
 import { type ChartCluster, objectsOn } from './cluster.ts';
-import type { OfHelm, Surveyed, TemplateStep } from './steps.ts';
+import type { OfHelm, Surveyed, TemplateStep } from './stepData.ts';
 
 export type Variant = Pick<TemplateStep, 'revision'> &
   Partial<Pick<TemplateStep, 'record' | 'running' | 'keeps' | 'lists' | 'install'>>;

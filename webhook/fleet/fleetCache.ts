@@ -6,7 +6,7 @@ import type { FleetWave, FleetWaveMember } from '../../api/fleet/wave.ts';
 import { type ConvoyKind, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
-import { accountOf, placeOf } from '../../engine/fleet/members/member.ts';
+import { accountOf, readPlacement } from '../../engine/fleet/members/member.ts';
 import { hasRights, isSelected, keeperOf } from '../../engine/fleet/members/membership.ts';
 import { currentRollout } from '../../engine/fleet/state/situation.ts';
 import { type Update, updatesOf } from '../../engine/fleet/members/updates.ts';
@@ -119,7 +119,7 @@ export class FleetCache {
     return [
       ...accountWarnings(
         fleet.spec,
-        members.map((member) => placeOf(member, fleet.spec)),
+        members.map((member) => readPlacement(member, fleet.spec)),
       ),
       ...(blind.length === 0
         ? []
@@ -133,7 +133,7 @@ export class FleetCache {
   planOf(fleet: Fleet, releases: readonly KubeObject[]): string[] {
     const members = releases
       .filter((release) => isSelected(fleet, release, this.#labelsOf))
-      .map((release) => placeOf(release, fleet.spec));
+      .map((release) => readPlacement(release, fleet.spec));
     return planWaves(fleet.spec, members, () => false).map(
       ({ number, name, soak, accounts }) =>
         `plan: wave ${number}, ${name}, has ${accounts.length} accounts, and soaks for ${soak}`,

@@ -30,34 +30,47 @@ type Waves = Findings<'waves' | 'notRestored' | 'stoppedAt' | 'applied'>;
 export type Observed = Findings<'health' | 'healthy' | 'jobs' | 'inventory' | 'waiting' | 'records'>;
 export type Applied = Waves & Observed;
 
+/** Applies and prunes a render that needs neither a dry run nor hooks, such as that of a rollback. @throws as withInventory */
+export function applyRender(run: ReleaseRun, current: CurrentRender, input: ApplyInput): Promise<Applied> {
+  return withInventory(run, current, input.jobs, async (healthOf) => {
+    const sent = await sendWaves(run, current, { ...input, healthOf });
+    return await pruneAfter(run, current, sent, healthOf);
+  });
+}
+
 /**
- * Applies a render in waves, then prunes what it no longer has. The inventory is written before the first object, and again at the end
- * however the apply ends.
+ * Lists the objects of a render in the inventory, and lets `change` apply and prune. However that ends, it then records their health.
  * @returns the findings for the status, with `stop` if not everything is applied and pruned
  * @throws errors that say nothing about the Release
  */
-export async function applyRender(
+export async function withInventory(
   run: ReleaseRun,
   current: CurrentRender,
-  input: ApplyInput,
+  jobs: readonly JobRecord[],
+  change: (healthOf: HealthOf | undefined) => Promise<Waves>,
 ): Promise<Applied> {
   const healthOf = isAssessed(run.release) ? healthReader(run, current) : undefined;
-  markEndedJobs(run, current, input.jobs);
+  markEndedJobs(run, current, jobs);
   const unstopped = await stopReplacedJobs(run, current);
   // The successor of a Release may take its objects from now on. Otherwise it would never pass its gate.
   markRedundant(run, current, isRelease);
   await listObjects(run, current).catch((error: unknown) => clearForInventory(run, current, error));
   const requeueAt = current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
-  const [ended] = await Promise.allSettled([applyAndPrune(run, current, { ...input, healthOf })]);
+  const [ended] = await Promise.allSettled([change(healthOf)]);
   const done = ended.status === 'fulfilled' ? ended.value : {};
   const health = assess(run, current, healthOf, done.applied !== undefined);
   const written = run.signal.aborted ? {} : await writeInventory(run, current);
   if (ended.status === 'rejected') throw ended.reason;
   const stop = done.stop ?? unstopped;
-  return { ...done, stop, ...health, ...written, requeueAt, jobs: recordJobs(run, current, input.jobs) };
+  return { ...done, stop, ...health, ...written, requeueAt, jobs: recordJobs(run, current, jobs) };
 }
 
-async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: ApplyOptions): Promise<Waves> {
+/** Sends wave after wave, until a gate is closed. @returns `applied` if all are sent */
+export async function sendWaves(
+  run: ReleaseRun,
+  current: CurrentRender,
+  options: ApplyOptions,
+): Promise<Waves> {
   const { plan, rendered, revision, purpose } = current;
   const { renderRef } = rendered;
   const { healthOf } = options;
@@ -73,13 +86,29 @@ async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: A
     const stop = result.stop && (await clearHolders(run, current, result.stop));
     if (!isRollback && result.stoppedAt !== undefined) done.stoppedAt = result.stoppedAt;
     await replaceStuckPods(run, current, { healthOf, waves });
-    if (isRollback && stop?.reason === 'ApplyFailed') await finishAround(run, current, stop, healthOf);
+    if (isRollback && stop?.reason === 'ApplyFailed')
+      await pruneAfterPartialRollback(run, current, stop, healthOf);
     if (stop !== undefined) return { ...done, stop };
     done.applied = { render: { renderRef, revision }, by: isRollback ? 'Rollback' : 'Sync', plan };
-    markRedundant(run, current);
-    return { ...done, stop: await pruneInTime(run, current, healthOf) };
+    return done;
   } catch (error) {
     return { ...done, ...stopped(error, run.signal) };
+  }
+}
+
+/** If all waves are sent, prunes the objects that the render no longer has. */
+export async function pruneAfter(
+  run: ReleaseRun,
+  current: CurrentRender,
+  sent: Waves,
+  healthOf: HealthOf | undefined,
+): Promise<Waves> {
+  if (sent.applied === undefined) return sent;
+  try {
+    markRedundant(run, current);
+    return { ...sent, stop: await pruneInTime(run, current, healthOf) };
+  } catch (error) {
+    return { ...sent, ...stopped(error, run.signal) };
   }
 }
 
@@ -87,7 +116,7 @@ async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: A
  * Finishes a rollback in which some objects cannot go back. A workload among them still runs the failed version, which may need
  * anything that came with it, so then nothing is pruned. The status names the rejected objects, not what blocks the prune.
  */
-async function finishAround(
+async function pruneAfterPartialRollback(
   run: ReleaseRun,
   current: CurrentRender,
   { refused }: Halt,

@@ -1,6 +1,6 @@
 import type { SyncStrategy } from '../../../api/annotations.ts';
 import { storeKey } from '../../../api/object.ts';
-import { placeOf } from '../../../engine/waves/clusterWave.ts';
+import { readWaveStrategy } from '../../../engine/waves/clusterWave.ts';
 import { dependenciesOf } from '../../../engine/waves/dependencies.ts';
 import { Halt } from '../../base/halt.ts';
 import type { Doubt } from '../../observer/staleStatuses.ts';
@@ -27,7 +27,7 @@ export function uncheckedBefore({ services, release }: ReleaseRun): Unchecked | 
     const counts = doubt === 'inherited' || (doubt !== undefined && strategy !== 'waitForApplied');
     return counts ? [{ key, doubt, reason }] : [];
   };
-  const place = placeOf(release);
+  const place = readWaveStrategy(release);
   return [
     ...clusterWaves.below(release).flatMap((key) => doubted(key, place.strategy, 'WaitingForClusterWave')),
     ...dependenciesOf(release).flatMap(({ key, strategy }) => doubted(key, strategy, 'WaitingForDependency')),

@@ -5,7 +5,6 @@ import type { SyncRequest } from '../../../api/syncRequest.ts';
 import { RECOVERED_AFTER_MS } from '../../../engine/pods/crashes.ts';
 import {
   asksForTarget,
-  beginApply,
   decideRollout,
   type RolloutDecision,
   type Wanted,
@@ -29,6 +28,7 @@ import {
   allHealthy,
   deadlineMsOf,
 } from '../../../engine/rollout/rollout.ts';
+import { restartDeadline, type SyncMoment } from '../../../engine/rollout/deadline.ts';
 
 /** What the steps of a rollout start from. None of them changes it. */
 export interface Rolling {
@@ -167,13 +167,17 @@ async function storedTarget(
   }
 }
 
-/** The first object of the render is about to be applied: the deadline counts from now. */
-export function restartDeadline(
+/** The rollout at a moment of the sync, which may restart its deadline. */
+export function rolloutAt(
   { services, release }: ReleaseRun,
   rollout: Rollout | undefined,
+  moment: SyncMoment,
 ): Rollout | undefined {
-  if (rollout === undefined || release.spec.pin !== undefined) return rollout;
-  return beginApply(rollout, { deadlineMs: deadlineMsOf(release), now: services.now().getTime() });
+  return restartDeadline(rollout, moment, {
+    isPinned: release.spec.pin !== undefined,
+    deadlineMs: deadlineMsOf(release),
+    now: services.now().getTime(),
+  });
 }
 
 /** The rollout as the status has it. One that is rolling back continues to, even if its status does not say so yet. */
@@ -184,7 +188,7 @@ function storedRollout(release: Release, renderRef: string): Rollout | undefined
 }
 
 /** Why the rollout failed; undefined while it progresses, after a success and for a pin. */
-export function failureOf({ spec }: Release, rollout: Rollout | undefined): string | undefined {
+export function whyRolloutFailed({ spec }: Release, rollout: Rollout | undefined): string | undefined {
   const hasFailed = rollout?.state === 'Failed' || rollout?.state === 'RolledBack';
   return hasFailed && spec.pin === undefined ? rollout.message : undefined;
 }

@@ -10,7 +10,7 @@ import type { Failure } from '../../base/unexpected.ts';
 import { type Services, signatureOf } from '../../run/services.ts';
 
 /** Describes an error that has ended the reconcile of a Release, for its report. `news` is what to send once that is stored. */
-export function failureOf(
+export function describeUnexpected(
   services: Services,
   release: Release,
   error: unknown,

@@ -12,18 +12,29 @@ export interface Ending {
   requeueAt?: number | undefined;
 }
 
-/** The findings of all steps together. Only what writes the status takes this; a step returns the few fields that are its own. */
-export interface Found extends Omit<Progress, 'stop'>, Ending {
-  /** Where the apply ended early. */
-  stoppedAt?: StoppedAt;
-  /** When to write the part of the inventory that is not written yet. */
-  writeAt?: number | undefined;
-  /** The inventory, whose changes of health are written with the checkpoint at the end of the reconcile. */
-  records?: Pick<CurrentRender, 'store' | 'inventory'>;
-  /** Objects that differ from the applied render and stay so until a sync request (manual mode). */
-  drifted?: number;
+/**
+ * The findings of all steps together: those for the status (Progress), and those that only the controller needs.
+ * A step returns only the few fields that are its own.
+ */
+export interface Found extends Omit<Progress, 'stop'>, Ending, OfRender, OfWaves, OfObjects {}
+
+interface OfRender {
   /** The render is small, so that many such Releases can be reconciled at once. */
   isLight?: boolean;
+}
+
+interface OfWaves {
+  /** Where the apply ended early. */
+  stoppedAt?: StoppedAt;
+  /** The inventory, whose changes of health are written with the checkpoint at the end of the reconcile. */
+  records?: Pick<CurrentRender, 'store' | 'inventory'>;
+  /** When to write the part of the inventory that is not written yet. */
+  writeAt?: number | undefined;
+}
+
+interface OfObjects {
+  /** Objects that differ from the applied render and stay so until a sync request (manual mode). */
+  drifted?: number;
 }
 
 /** The result of a step: these fields of the status, and how it has ended. */

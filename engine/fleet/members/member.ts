@@ -138,7 +138,7 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     creationTimestamp = '',
   } = object.metadata;
   const state = adapterOf(members).read(object, members, now.byRule, now.revision);
-  const { key, account, usage, labels } = placeOf(object, spec, now.next);
+  const { key, account, usage, labels } = readPlacement(object, spec, now.next);
   const { isTaken, isHealthy, isDegraded, reports, isManual, isEmpty, pods, isStuck, unnamedIn, detail } =
     state;
   const { isReachable, sample, values, idle } = now;
@@ -206,7 +206,7 @@ export function accountOf(
 }
 
 /** What decides about the wave of a member, read from its metadata. @param next see Circumstances */
-export function placeOf(
+export function readPlacement(
   live: KubeObject,
   spec: FleetSpec,
   next?: Release,

@@ -6,7 +6,7 @@ import { defined } from '../../objects/value.ts';
 import { timestamp, conditionOf } from '../../status/conditions.ts';
 import { isWell, type Member, runs } from '../members/member.ts';
 import { nextName, numberOf } from './names.ts';
-import { withReady } from './running.ts';
+import { withReady } from './summary.ts';
 import { stoppedBefore } from '../state/checkpoint.ts';
 import { statusWrites } from '../state/news.ts';
 import { isActive, type Situation, type Write } from '../state/situation.ts';
@@ -15,6 +15,7 @@ import { type Account, type PlannedWave, planWaves } from '../members/waves.ts';
 import { firstCanary } from '../evidence/canary.ts';
 import { carriedBy, inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
 import { lastRecorded, partsWith, recorderOf, ownRecord } from '../state/records.ts';
+import { PAUSED_BY } from '../../../api/storedPhrases.ts';
 
 type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members'>;
 
@@ -174,7 +175,7 @@ function asStopped(fleet: Fleet, status: FleetRolloutStatus): FleetRolloutStatus
   if (status.state !== 'Running') return status;
   if (reason === 'Aborted') return { ...ended, state: 'Aborted', endedAt: at };
   if (reason !== 'Paused') return status;
-  const by = before?.by ?? (message.startsWith('Paused by') ? 'Operator' : 'Gate');
+  const by = before?.by ?? (message.toLowerCase().startsWith(PAUSED_BY) ? 'Operator' : 'Gate');
   return {
     ...status,
     state: 'Paused',

@@ -5,7 +5,7 @@ import { Fields } from '../fields.ts';
 import { celOf, type Parameters, quoted, type Text } from './goTemplate.ts';
 import type { Placeholders } from './placeholders.ts';
 import { withAnyRevision } from './revision.ts';
-import { conditionOf } from './selector.ts';
+import { selectorAsCel } from './selector.ts';
 
 export const SERVER_ANNOTATION = 'argocd.argoproj.io/server';
 
@@ -139,7 +139,7 @@ export function translated(generator: Fields, before: Translated, dialect: Diale
   const { placeholders } = dialect;
   const selector = placeholders.marked(generator.take('selector'), before.parameters);
   const where = placeholders.inExpression(
-    conditionOf(selector, (key) => next.parameters(key.split('.'), true)),
+    selectorAsCel(selector, (key) => next.parameters(key.split('.'), true)),
   );
   return where === 'true' ? next : { ...next, where: [...next.where, inlined(where, next, dialect)] };
 }
@@ -290,7 +290,7 @@ function overridden(
     cluster !== undefined &&
     keys.every((key) => /^(?:server|name|nameNormalized)$/.test(key))
   ) {
-    const when = conditionOf(marked(other.at('clusters').take('selector')), (key) =>
+    const when = selectorAsCel(marked(other.at('clusters').take('selector')), (key) =>
       entry(`${cluster}.labels`, key, false),
     );
     changes = [{ when, values: valuesIn(other.at('clusters'), before, dialect) }];

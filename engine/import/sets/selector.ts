@@ -5,7 +5,7 @@ import { celOf, quoted, type Text } from './goTemplate.ts';
 const NONE = '<none>';
 
 /** A label selector as CEL. */
-export function conditionOf(selector: unknown, valueOf: (key: string) => Text | undefined): string {
+export function selectorAsCel(selector: unknown, valueOf: (key: string) => Text | undefined): string {
   const fields = Fields.of(selector, '', []);
   const of = (key: string, mayBeEmpty: boolean): string => {
     const missing = { constant: mayBeEmpty ? NONE : '' };

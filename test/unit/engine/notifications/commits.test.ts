@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FORMATS } from '../../../../api/notifications.ts';
 import type { Release } from '../../../../api/release.ts';
-import { failureOf } from '../../../../controller/release/outcome/failure.ts';
+import { describeUnexpected } from '../../../../controller/release/outcome/failure.ts';
 import { commitsOfRelease, type StoredCommit } from '../../../../engine/notifications/commits.ts';
 import { fleetCommits, type FleetNews } from '../../../../engine/notifications/messages.ts';
 import { commitOf } from '../../../../engine/sets/commits.ts';
@@ -108,7 +108,7 @@ test.for([
   const services = { now: () => new Date(), lease: 'a' } as never;
   expect({
     ...release.status,
-    ...failureOf(services, release, new Error('a')).statusOf?.(release, 'a'),
+    ...describeUnexpected(services, release, new Error('a')).statusOf?.(release, 'a'),
   }).toMatchObject({
     commits: [{ state }],
   });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../../api/fleet/rollout.ts';
 import { statusWrites } from '../../../../engine/fleet/state/news.ts';
-import { withReady } from '../../../../engine/fleet/rollout/running.ts';
+import { withReady } from '../../../../engine/fleet/rollout/summary.ts';
 import { fleetStandingOf } from '../../../../engine/summary/fleetStanding.ts';
 
 const AT = new Date('2026-05-01T10:00:00Z');

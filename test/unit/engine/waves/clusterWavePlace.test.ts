@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { clusterOf, placeOf } from '../../../../engine/waves/clusterWave.ts';
+import { clusterOf, readWaveStrategy } from '../../../../engine/waves/clusterWave.ts';
 import { releaseOf } from './clusterWaveSupport.ts';
 
 describe('The cluster wave of a Release', () => {
@@ -27,7 +27,9 @@ describe('The cluster wave of a Release', () => {
       { wave: 1, strategy: 'waitForHealthy' },
     ],
   ] as const)('%s', (_, waveStrategy, place) => {
-    expect(placeOf(releaseOf('a', waveStrategy === undefined ? {} : { waveStrategy }))).toEqual(place);
+    expect(readWaveStrategy(releaseOf('a', waveStrategy === undefined ? {} : { waveStrategy }))).toEqual(
+      place,
+    );
   });
 });
 

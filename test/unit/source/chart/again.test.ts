@@ -5,7 +5,8 @@ import { unpackRender } from '../../../../api/storedRender.ts';
 import { answerOf } from '../../../../engine/chart/lookups.ts';
 import { objectsIn, readable } from '../../../../engine/chart/output.ts';
 import type { TextFile } from '../../../../engine/source/files.ts';
-import { chartSteps, type TemplateStep } from '../../../../source/chart/steps.ts';
+import { chartSteps } from '../../../../source/chart/steps.ts';
+import type { TemplateStep } from '../../../../source/chart/stepData.ts';
 import { ensurePrograms } from '../../../../tools/programs/go.ts';
 
 const program = join(await ensurePrograms('render', (line) => console.log(line)), 'helm');

@@ -1,0 +1,88 @@
+// The last step of a sync: it decides whether the rollout continues, has succeeded or has failed.
+import { isDeepStrictEqual } from 'node:util';
+import { hasSyncJobFailed, isOfArgo } from '../../../engine/hooks/argoHooks.ts';
+import { conditionOf } from '../../../engine/status/conditions.ts';
+import { waveProgress } from '../../../engine/waves/health.ts';
+import { Halt } from '../../base/halt.ts';
+import { stopOf } from '../../base/haltOf.ts';
+import type { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
+import type { ReleaseRun } from '../../run/run.ts';
+import type { Applied, ApplyInput } from '../applying/apply.ts';
+import { type Ending, merged, stopped } from '../outcome/found.ts';
+import { isWhollyApplied } from '../rendering/listing.ts';
+import { asRolloutFailure, decideAgain, type Decided, type Rolling, rolloutAt } from '../health/rollout.ts';
+import type { Prepared } from './attempt.ts';
+
+/** The state from which this reconcile sends waves. */
+interface WavesStart extends ApplyInput {
+  beganAt: number;
+  wasApplied: boolean;
+}
+
+export function startOfWaves({ run, current, jobs }: Rolling, prepared: Prepared): WavesStart {
+  const { conditions, waves } = run.release.status ?? {};
+  const { attempt } = prepared;
+  const areWavesReplaced = 'waves' in prepared;
+  return {
+    jobs: prepared.jobs ?? jobs,
+    before: waveProgress({ ...(waves && !areWavesReplaced && { waves }), ...(attempt && { attempt }) }),
+    wasRefused: conditionOf(conditions, 'Applied')?.reason === 'Retrying',
+    wasApplied: isWhollyApplied(run.release, current),
+    beganAt: run.services.now().getTime(),
+  };
+}
+
+/** Decides the rollout by what has come of the waves, and runs the hooks that follow from the decision. */
+export async function decideAndRunHooks(
+  rolling: Rolling,
+  prepared: Prepared,
+  start: WavesStart,
+  applied: Applied,
+): Promise<Applied & Decided> {
+  const { attempt, healthy } = prepared;
+  const rollout = rolloutAt(rolling.run, prepared.rollout, {
+    ...start,
+    at: 'AfterWaves',
+    isRefused: applied.stop?.reason === 'Retrying',
+    wavesBefore: start.before,
+    wavesNow: applied.waves ?? [],
+  });
+  try {
+    const decided = await decideAgain(
+      rolling,
+      { rollout, healthy },
+      { ...applied, isAuthorised: attempt?.request !== undefined },
+    );
+    const ending = await runLaterHooks(rolling, applied, decided);
+    // The ending replaces the stop of the waves: a failed wave does not stop the rollback that follows it.
+    return merged(merged({ ...applied, stop: undefined }, decided), ending);
+  } catch (error) {
+    return { ...applied, rollout, apply: 'render', ...stopped(error, rolling.run.signal) };
+  }
+}
+
+/** Runs the postSync hooks if everything is applied, and continues the syncFailed hooks of an earlier failure. */
+async function runLaterHooks(
+  { run, hooks, current, jobs }: Rolling,
+  applied: Applied,
+  { apply, rollout }: Decided,
+): Promise<Ending> {
+  if (apply === 'lastHealthy') return { stop: await stopOf(hooks.continueFailed(), run.signal) };
+  const render = { plan: current.plan, renderRef: current.rendered.renderRef };
+  if (isOfArgo(run.release.spec) && hasSyncJobFailed(render, jobs, applied.jobs ?? []))
+    await hooks.failed({ reason: 'HookFailed' });
+  if (applied.stop !== undefined) return { stop: asRolloutFailure(applied.stop, rollout) };
+  const before = hooks.verdict;
+  const failure = await stopOf(postSync(run, hooks, applied), run.signal);
+  // The next reconcile decides the rollout by the result.
+  const requeueAt = isDeepStrictEqual(hooks.verdict, before) ? undefined : run.services.now().getTime();
+  return { stop: failure ?? (await stopOf(hooks.continueFailed(), run.signal)), requeueAt };
+}
+
+/** @throws Halt while a hook runs; in manual mode also while one waits for health, since only the sync request can start it */
+async function postSync({ release }: ReleaseRun, hooks: LifecycleHooks, { health }: Applied): Promise<void> {
+  const unhealthy = typeof health === 'object' && health.reason !== 'AllHealthy' ? health : undefined;
+  const hasPassed = await hooks.postSync({ isHealthy: unhealthy === undefined });
+  if (hasPassed || unhealthy === undefined || release.spec.syncPolicy?.mode !== 'Manual') return;
+  throw new Halt(unhealthy.message, { reason: unhealthy.reason, resume: 'event' });
+}

@@ -1,0 +1,60 @@
+// The step of a sync that tests the render before any of its objects is changed.
+import type { KubeObject } from '../../../api/object.ts';
+import type { Release, Attempt, JobRecord } from '../../../api/release.ts';
+import { conditionOf } from '../../../engine/status/conditions.ts';
+import { within } from '../../../runtime/time/clock.ts';
+import { Halt } from '../../base/halt.ts';
+import { haltOf } from '../../base/haltOf.ts';
+import { testBeforeHooks, testRender } from '../applying/dryRun.ts';
+import type { Rolling } from '../health/rollout.ts';
+import { createNamespace, wantedNamespace } from '../../../apply/object/targetNamespace.ts';
+import { recordTakeover } from '../applying/versionZero.ts';
+import { type Preparation, type Prepared, asTested, storeAttempt } from './attempt.ts';
+
+/** A dry run that takes longer is reported in the status (ms). */
+const LONG_TEST_MS = 1_000;
+
+/** Creates the target Namespace, and asks the API server whether it would accept the render. */
+export async function dryRun(rolling: Rolling, found: Prepared): Promise<Preparation> {
+  const { services, release, signal } = rolling.run;
+  const { attempt } = found;
+  const isAtRest =
+    attempt === undefined && conditionOf(release.status?.conditions, 'Ready')?.status === 'True';
+  const made = !isAtRest && (await createNamespace(services.target, release, { dryRun: false, signal }));
+  const { isTested, jobs } = await sendDryRun(rolling, attempt, () => storeAttempt(rolling, found)).catch(
+    (error: unknown) => {
+      throw made === 'unknown' ? withUnknownNamespace(haltOf(error), release) : error;
+    },
+  );
+  return { ...(jobs.length > 0 && { jobs }), ...(isTested && { attempt: asTested(attempt) }) };
+}
+
+/** @returns `isTested`: false if the dry run is repeated after the hooks; `jobs`: see recordTakeover */
+async function sendDryRun(
+  { run, current, hooks }: Rolling,
+  attempt: Attempt | undefined,
+  store: () => Promise<void>,
+): Promise<{ isTested: boolean; jobs: JobRecord[] }> {
+  let foreign: KubeObject[] | undefined;
+  const options = {
+    isForced: attempt?.request?.force === true,
+    isSkipped: attempt?.dryRunPassed !== false,
+    onForeign: (tested: KubeObject[]) => void (foreign = tested),
+  };
+  const testing = hooks.mayPrepare
+    ? testBeforeHooks(run, current, options)
+    : testRender(run, current, options).then(() => true);
+  if (!(await within(testing, LONG_TEST_MS)))
+    for (const end of await Promise.allSettled([testing, store()]))
+      if (end.status === 'rejected') throw end.reason;
+  const isTested = await testing;
+  return { isTested, jobs: options.isSkipped ? [] : await recordTakeover(run, current, foreign) };
+}
+
+/** Without a right in a namespace, the API server gives the same answer whether it exists or not. */
+function withUnknownNamespace(halt: Halt, release: Release): Halt {
+  const name = wantedNamespace(release)?.metadata.name ?? '';
+  const advice = `if the Namespace ${name} does not exist, create it: the ServiceAccount may neither read nor create it`;
+  if (halt.reason === 'AccessDenied') halt.reword((text) => `${text}\n${advice}`);
+  return halt;
+}

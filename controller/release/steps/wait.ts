@@ -1,0 +1,63 @@
+// The step of a sync that waits for other Releases: its dependencies, and those in lower cluster waves.
+import { firstLines } from '../../../api/text.ts';
+import { clusterWaveMessage, newRenderOf, readWaveStrategy } from '../../../engine/waves/clusterWave.ts';
+import { Halt } from '../../base/halt.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { compareRender } from '../drift.ts';
+import { assess, writeInventory, type Observed } from '../applying/apply.ts';
+import { type Findings, merged } from '../outcome/found.ts';
+import { healthReader, isAssessed } from '../health/health.ts';
+import { appliedObjects } from '../rendering/listing.ts';
+import type { Rolling } from '../health/rollout.ts';
+import { uncheckedBefore, untilChecked } from '../applying/unchecked.ts';
+import { keepLastApplied, unmetDependencies } from '../applying/dependencies.ts';
+
+/** @returns a `stop` if a dependency or a lower cluster wave keeps the render from being applied */
+export async function waitForOthers(
+  { run, current, inputs, jobs }: Rolling,
+  { attempt }: Findings<'attempt'>,
+): Promise<Observed> {
+  const { spec, status } = run.release;
+  // A pin is a way out of an incident, so it never waits.
+  if (current.purpose === 'Pin') return {};
+  const render = newRenderOf(spec, { attempt, inputs, lastSuccessful: status?.lastSuccessful });
+  // After a restart, the status of another Release counts once it was reconciled. Ask this first, so that the statuses read below are not older.
+  const unchecked = render.since === undefined ? undefined : uncheckedBefore(run);
+  const unmet = await unmetDependencies(run, render);
+  if (unmet !== undefined) return merged({ stop: unmet }, await keepLastApplied(run, current, jobs));
+  const closed = closedClusterWave(run, render) ?? (unchecked && untilChecked(run, unchecked));
+  return closed === undefined ? {} : { ...(await assessApplied(run, current, jobs)), stop: closed };
+}
+
+/** Why Releases of lower waves on the same cluster keep this one from being applied; undefined if they do not. */
+function closedClusterWave(
+  { services, release }: ReleaseRun,
+  render: ReturnType<typeof newRenderOf>,
+): Halt | undefined {
+  const decision = services.clusterWaves.judge(release, services.now().getTime(), render);
+  if (decision.gate === 'open') return undefined;
+  // The outage ends for this Release after it has for the lower ones, so that it neither exceeds a time limit nor changes Applied.
+  if (decision.failing.every(({ isCutOff }) => isCutOff)) {
+    const names = firstLines(decision.failing, 5, ({ name }) => name).join(', ');
+    const why = `Releases of lower waves have not reached the cluster again: ${names}`;
+    return new Halt(why, { reason: 'ClusterUnavailable', stage: 'Cluster', resume: 'event' });
+  }
+  const message = clusterWaveMessage(decision, readWaveStrategy(release));
+  if (decision.gate === 'failed')
+    return new Halt(message, { reason: 'ClusterWaveFailed', stage: 'ClusterWave', resume: 'event' });
+  return new Halt(message, { reason: 'WaitingForClusterWave', resume: 'event', dueAt: decision.until });
+}
+
+/** Health of the objects that are already applied, which is reported while the Release waits. */
+async function assessApplied(
+  run: ReleaseRun,
+  current: CurrentRender,
+  jobs: Rolling['jobs'],
+): Promise<Observed> {
+  const applied = isAssessed(run.release) ? appliedObjects(run.release, current) : [];
+  if (applied.length === 0) return {};
+  await compareRender(run, current, applied, jobs);
+  const { healthy, ...health } = assess(run, current, healthReader(run, current), false);
+  const isProven = healthy !== undefined && current.postSync?.() === undefined;
+  return { ...health, ...(isProven && { healthy }), ...(await writeInventory(run, current)) };
+}

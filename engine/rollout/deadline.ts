@@ -1,0 +1,72 @@
+// The deadline of a rollout counts only time in which the version could have become healthy.
+import type { WaveProgress } from '../../api/release.ts';
+import { beginApply } from './decide.ts';
+import type { Rollout } from './rollout.ts';
+
+interface BeforeWaves {
+  at: 'BeforeWaves';
+  /** No object of this attempt has been sent yet. */
+  isNewAttempt: boolean;
+  /** The reason of the condition Ready after the previous reconcile. */
+  readyReason: string | undefined;
+  /** Whether no applied object is Progressing or Degraded. It is a function because it reads every object. */
+  isWellSoFar: () => boolean;
+}
+
+interface AfterWaves {
+  at: 'AfterWaves';
+  /** When this reconcile began to send waves, in milliseconds since the epoch. */
+  beganAt: number;
+  /** Whether the API server rejected objects temporarily: in the previous reconcile, and in this one. */
+  wasRefused: boolean;
+  isRefused: boolean;
+  wavesBefore: readonly Pick<WaveProgress, 'number'>[];
+  wavesNow: readonly Pick<WaveProgress, 'number'>[];
+}
+
+/** A point in a sync at which the deadline may restart. `wasApplied`: an earlier reconcile has applied all waves. */
+export type SyncMoment = (BeforeWaves | AfterWaves) & { wasApplied: boolean };
+
+interface Limit {
+  isPinned: boolean;
+  deadlineMs: number | undefined;
+  now: number;
+}
+
+/** Reasons for which waves are not sent, whatever the version is. */
+const HOLDS: ReadonlySet<string | undefined> = new Set([
+  'Suspended',
+  'WaitingForClusterWave',
+  'ClusterWaveFailed',
+  'ClusterUnavailable',
+]);
+
+/**
+ * Restarts the deadline of a progressing rollout in four cases:
+ * - Its first object is about to be sent.
+ * - A hold has ended, such as a suspension, and no object is unhealthy.
+ * - The API server accepts objects that it has rejected until now.
+ * - A wave begins after the deadline. Then no controller has run, or nothing was unhealthy, or the rollout would have failed.
+ */
+export function restartDeadline(
+  rollout: Rollout | undefined,
+  moment: SyncMoment,
+  limit: Limit,
+): Rollout | undefined {
+  if (rollout === undefined || limit.isPinned) return rollout;
+  const restarts =
+    moment.at === 'BeforeWaves'
+      ? moment.isNewAttempt || (!moment.wasApplied && HOLDS.has(moment.readyReason) && moment.isWellSoFar())
+      : (moment.wasRefused && !moment.isRefused) ||
+        (!moment.wasApplied && hasLateWave(rollout, moment, limit));
+  return restarts ? beginApply(rollout, limit) : rollout;
+}
+
+function hasLateWave(
+  { startedAt }: Rollout,
+  { beganAt, wavesBefore, wavesNow }: AfterWaves,
+  { deadlineMs = Infinity }: Limit,
+): boolean {
+  const hasNewWave = (wavesNow.at(-1)?.number ?? -Infinity) > (wavesBefore.at(-1)?.number ?? Infinity);
+  return hasNewWave && beganAt >= startedAt + deadlineMs;
+}

@@ -1,0 +1,90 @@
+// What the steps of a chart take and return (steps.ts). It is plain data, which can be sent to a sandbox.
+import type { ChartOutput } from '../../engine/chart/chart.ts';
+import type { PackedRender } from '../../api/storedRender.ts';
+import type { KubeObject } from '../../api/object.ts';
+import type { HelmRecord } from '../../engine/chart/helmRecord.ts';
+import type { Sought } from '../../engine/chart/running.ts';
+import type { Lookup, Question } from '../../engine/chart/lookups.ts';
+import type { ChartParts, Files } from '../../engine/source/fetched.ts';
+import type { ChartWork } from './files.ts';
+import type { ChartState } from './template.ts';
+import type { About } from '../../engine/chart/notes.ts';
+
+export interface Step {
+  source: Files & ChartParts;
+  work: ChartWork;
+  /** The Helm release that is taken over. */
+  record: HelmRecord | undefined;
+}
+
+export interface IdentifyStep extends Step {
+  /** Id of the last request to render again. */
+  rerender: string | undefined;
+  hasCluster: boolean;
+}
+
+export interface Identified {
+  about: About;
+  /** See inputDigest. */
+  input: string;
+  /** The same in earlier formats. */
+  formerInputs: string[];
+  /** Types that the chart itself adds to those of the cluster. */
+  types: string[];
+  /** Undefined if there is no Helm release for this namespace. */
+  helm: OfHelm | undefined;
+  /** Whether its templates can tell an install from an upgrade. */
+  readsRevision: boolean;
+  /** See the field in the status. */
+  hasInstallHooks: boolean;
+  /** See kindsLookedUp. */
+  lookups: string[];
+  /** Types that its templates ask for, and that are not served. */
+  missingTypes: string[];
+  /** The values that were encrypted in its values files. */
+  decrypted: string[];
+  /** What the user should know about the chart. */
+  notes: string[];
+}
+
+/** What a record of Helm says. */
+export interface OfHelm {
+  /** Whether it has deployed the same chart and values. */
+  isSame: boolean;
+  /** See renderedRevision. */
+  revision: number;
+  sought: Sought[];
+}
+
+export interface TemplateStep extends Step, ChartState {
+  /** Values of the Secrets among the answers. */
+  secrets: readonly string[];
+  /** The stored output of the same input. With `lookups`, the step only renders if an object of these kinds is edited. */
+  earlier?: { output: PackedRender; lookups?: readonly string[] } | undefined;
+  /** The live objects that the step has asked for, as far as they exist. */
+  running: readonly KubeObject[] | undefined;
+  /** Keeps the random values of the live objects, or else those of a stored output. `isSame`: they are of this input. */
+  keeps?: { stored?: PackedRender | undefined; isSame: boolean; compares?: boolean } | undefined;
+  /** Asks for `sought`. */
+  lists?: boolean;
+  /** The output for an install, to ask for `shownRevision`. */
+  install?: PackedRender;
+}
+
+/** What a step finds out about an installation. */
+export interface Surveyed {
+  /** The objects of the output; none if an install is the same as an upgrade. */
+  sought?: Sought[];
+  /** See revisionOf. */
+  shownRevision?: number;
+  /** With `keeps.compares`: whether the output changes none of the running objects. */
+  isRunning?: boolean;
+}
+
+/**
+ * What a step needs from the cluster. `question` is a `lookup` of the chart, whose answer is added to `answers`. `wanted` are the
+ * live objects that hold random values or may be edited; they come back as `running`.
+ */
+export type Need = { question: Question } | { wanted: Lookup[] };
+
+export type Templated = Need | (ChartOutput & Surveyed);
