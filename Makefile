@@ -128,6 +128,9 @@ bench-many: build kubernetes tools ## 100 Releases of a small chart beside helm:
 bench-flux: build kubernetes tools ## charts, a push and gated steps beside Flux (FLUX: a folder with its three controllers and their CRDs)
 	@node test/bench/flux/main.ts
 
+bench-verify: install registry ## what a signature adds to a fetch, and at rest
+	@node test/bench/verify.ts
+
 bench-shards: build kubernetes tools ## 1,000 Releases of a small chart on one shard and on three, and a shard that is killed
 	@node test/bench/shards.ts
 

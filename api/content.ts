@@ -14,6 +14,7 @@ import {
   stringMap,
 } from './schema.ts';
 import { source } from './source.ts';
+import { remoteVerify } from './verify.ts';
 
 const CONTENT_TYPES = ['yaml', 'kustomize', 'helm', 'auto'] as const;
 const REFERENCED = ['ConfigMap', 'Secret'] as const;
@@ -245,8 +246,10 @@ export const content = object('How the source is rendered into objects.', {
   ),
   decryption: optional(
     object('How encrypted files are decrypted.', {
-      sops: object('Files that SOPS has encrypted with age.', {
-        secretRef: secretRef('A Secret with age keys under names that end in .agekey.'),
+      sops: object('Files that SOPS has encrypted.', {
+        secretRef: secretRef(
+          'A Secret with keys of age (*.agekey) or OpenPGP (*.asc), or with credentials for Vault or a KMS.',
+        ),
         ignoreMAC: flag(
           'If true, files whose unencrypted values were edited by hand are used, as Flux uses them.',
         ),
@@ -262,6 +265,7 @@ export const content = object('How the source is rendered into objects.', {
           expected: 'an http://, https://, oci:// or ssh:// URL',
         }),
         secretRef: optional(secretRef('As for a source at that address.')),
+        verify: optional(remoteVerify),
       }),
       { maxItems: 32 },
     ),

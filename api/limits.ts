@@ -133,3 +133,6 @@ export const NAME_PATTERN = '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9
 
 /** Kinds that the status lists as looked up by a chart. */
 export const MAX_LOOKED_UP_KINDS = 20;
+
+/** Characters of the name of a signer. */
+export const MAX_SIGNER = 512;

@@ -71,3 +71,6 @@ export const RELEASE: KindDefinition = {
   ],
 };
 export type ChartDependency = NonNullable<NonNullable<ReleaseStatus['chart']>['dependencies']>[number];
+
+/** The fields that `verify` has in any kind of source. */
+export type Verify = NonNullable<NonNullable<Content['remotes']>[number]['verify']>;

@@ -9,6 +9,7 @@ import {
   MAX_REASON,
   MAX_UNFINISHED,
   MAX_BASES,
+  MAX_SIGNER,
   MAX_ACTOR,
   MAX_AWAITED,
   MAX_UNPRUNED,
@@ -218,6 +219,7 @@ const historyEntry = object('A render that was applied.', {
   ),
   renderRef: renderRef(),
   revision: revision(),
+  signer: optional(string('With `verify`: who has signed the revision.', MAX_SIGNER)),
   appliedAt: time('When the render was applied.'),
   by: optional(actor('The user who requested the sync.')),
   command: optional(
@@ -426,6 +428,7 @@ export const releaseStatus = object('Observed state of the Release; written only
     object('The last version that was fetched from the source.', {
       revision: revision(),
       fetchedAt: time('When.'),
+      signer: optional(string('With `verify`: who has signed the revision.', MAX_SIGNER)),
       bases: optional(
         list(
           'The remote bases and files of its kustomization.',

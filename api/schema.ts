@@ -271,14 +271,15 @@ export function namespaceName(description: string): TString {
 }
 
 /** Makes rules for how many of some fields are set. */
-function setFields(test: string, counts: readonly number[]) {
+function setFields(test: string, isValid: (count: number) => boolean) {
   return (fields: readonly string[], message: string): KeywordRule => ({
     rule: `[${fields.map((field) => `has(self.${field})`).join(', ')}].filter(set, set).size() ${test}`,
     message,
     check: (self: Record<string, unknown>) =>
-      counts.includes(fields.filter((field) => self[field] !== undefined).length),
+      isValid(fields.filter((field) => self[field] !== undefined).length),
   });
 }
 
-export const exactlyOne = setFields('== 1', [1]);
-export const atMostOne = setFields('<= 1', [0, 1]);
+export const exactlyOne = setFields('== 1', (count) => count === 1);
+export const atMostOne = setFields('<= 1', (count) => count <= 1);
+export const atLeastOne = setFields('>= 1', (count) => count >= 1);

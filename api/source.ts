@@ -11,6 +11,7 @@ import {
   string,
 } from './schema.ts';
 import { dataKey, restrictingSelector, secretRef } from './fragments.ts';
+import { artifactVerify, gitVerify } from './verify.ts';
 
 const FLUX_KINDS = ['GitRepository', 'OCIRepository', 'Bucket', 'HelmChart'] as const;
 /** Leaves room for the rest of the Release: the API server limits an object to about 1.5 MiB. */
@@ -62,6 +63,7 @@ const oci = object(
     secretRef: optional(
       secretRef('A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.'),
     ),
+    verify: optional(artifactVerify),
     insecure: optional(boolean('If true, plain HTTP is used.', { documentedDefault: false })),
   },
   { rules: [exactlyOne(['tag', 'semver', 'digest'], 'set exactly one of tag, semver and digest')] },
@@ -94,6 +96,7 @@ const git = object(
     secretRef: optional(
       secretRef('User name and token, an ssh key with known_hosts, a GitHub App, or a CA.'),
     ),
+    verify: optional(gitVerify),
   },
   {
     rules: [
@@ -123,6 +126,7 @@ const chart = object(
     semver: optional(semver()),
     digest: optional(digest('The digest of the archive, in place of an outdated one in index.yaml.')),
     secretRef: optional(secretRef('As for `http`, or as for `oci` if the URL starts with oci://.')),
+    verify: optional(artifactVerify),
   },
   {
     rules: [

@@ -36,7 +36,7 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - name: Install the programs that tests call
-        run: apt-get update && apt-get install --yes --no-install-recommends iproute2 jq unzip
+        run: apt-get update && apt-get install --yes --no-install-recommends gnupg gpgv iproute2 jq unzip
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Get the manifests of other projects
         if: vars.TEST_DATA_REPOSITORY != ''

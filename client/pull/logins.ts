@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { isMap } from '../../engine/objects/value.ts';
+import { isMap, omit } from '../../engine/objects/value.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { dockerConfigFor } from '../../source/registry/dockerLogin.ts';
@@ -31,6 +31,8 @@ export class Logins {
   async in<T>(value: T): Promise<T> {
     if (Array.isArray(value)) return (await Promise.all(value.map((one: unknown) => this.in(one)))) as T;
     if (!isMap(value)) return value;
+    // The keys for signatures are in the cluster, too. Nothing that is fetched here is applied.
+    if ('url' in value && 'verify' in value) return (await this.in(omit(value, 'verify'))) as T;
     const { secretRef, ...others } = value;
     const { url: given, repository } = others;
     const address = typeof repository === 'string' ? `oci://${repository}` : given;

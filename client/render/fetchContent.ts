@@ -42,7 +42,9 @@ export async function fetchContent(
         ).missingBases({ source, bases, content: release.spec.content ?? {} }),
       keys: async () => {
         const own = release.spec.content?.decryption && ownKeys(release.spec.content);
-        return own?.identities.length === 0 ? await fetchKeys(session.client, release) : own;
+        return own?.identities.length === 0
+          ? await fetchKeys(session.client, release, new AllowedNetworks({ local: true }))
+          : own;
       },
     };
     const {

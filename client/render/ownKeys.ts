@@ -9,7 +9,7 @@ import type { Decryption } from '../../source/sops/decryption.ts';
 import { identitiesIn, keysFor } from '../../source/sops/keys.ts';
 import type { Release } from '../../api/release.ts';
 
-/** The age keys of the user, from where `sops` takes them. */
+/** The keys of the user, from where `sops` takes them. */
 export function ownKeys(content: Release['spec']['content'], env: NodeJS.ProcessEnv = process.env): Keys {
   const home = env['HOME'] ?? homedir();
   const { XDG_CONFIG_HOME: chosen = '', SOPS_AGE_KEY: given = '', SOPS_AGE_KEY_FILE: file = '' } = env;
@@ -19,6 +19,8 @@ export function ownKeys(content: Release['spec']['content'], env: NodeJS.Process
   const texts = files.map((one) => unlessFileError(() => readFileSync(one, 'utf8')) ?? '');
   return keysFor(content, {
     identities: [given, ...texts].flatMap(identitiesIn),
+    unwrap: async (envelope) =>
+      await (await import('../../source/sops/unwrap.ts')).unwrapAsUser(envelope, env),
     from: 'SOPS_AGE_KEY, SOPS_AGE_KEY_FILE or sops/age/keys.txt',
     whyNone:
       file === ''

@@ -23,7 +23,7 @@ const NAMED = 10;
 
 /** What the status says about the source and its render. */
 export type RenderFindings = Findings<
-  'revision' | 'bases' | 'chart' | 'inputs' | 'pin' | 'render' | 'isLight' | 'hasPods'
+  'revision' | 'signer' | 'bases' | 'chart' | 'inputs' | 'pin' | 'render' | 'isLight' | 'hasPods'
 >;
 
 export interface Rendered {
@@ -48,6 +48,7 @@ export async function renderRelease(given: ReleaseRun, request: SyncRequest | un
       if (release.status?.source?.revision.startsWith(revision) !== true) found.revision = revision;
     });
     found.revision = content.revision;
+    found.signer = content.signer;
     found.bases = (content.bases ?? []).map(({ base, revision }) => ({
       url: baseText(base).slice(0, 2048),
       revision,

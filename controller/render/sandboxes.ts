@@ -20,9 +20,12 @@ import {
   type InputOf,
   type OutputOf,
   type StepName,
+  keysIn,
+  withKeys,
 } from './work.ts';
 import { type Budget, CLOCK_FACTOR, DEFAULT_BUDGET, raiseAdvice } from '../../source/programs/budget.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
+import { supplyDataKeys, DataKeysWanted } from './dataKeys.ts';
 
 /** What stays this small (in characters) is done in the main process, which is faster than starting another one. */
 const LITTLE = 64 * 1024;
@@ -79,7 +82,11 @@ export class RenderSandboxes {
   }
 
   /** @throws Halt `RenderFailed`; SourceError if an archive is invalid */
-  async render(given: SourceWork, of: WorkOf): Promise<PackedResult> {
+  async render(work: SourceWork, of: WorkOf): Promise<PackedResult> {
+    return await withDataKeys(work, (sent) => this.#render(sent, of));
+  }
+
+  async #render(given: SourceWork, of: WorkOf): Promise<PackedResult> {
     const work = { ...given, known: this.#trusted };
     if (work.recipe !== undefined) return await this.#withPrograms(work, of);
     const size = sizeOf(work.render);
@@ -97,7 +104,9 @@ export class RenderSandboxes {
 
   /** Throws like `render`. */
   async step<Name extends StepName>(step: Name, input: InputOf<Name>, of: WorkOf): Promise<OutputOf<Name>> {
-    return (await this.#withPrograms<{ output: OutputOf<Name> }>({ step, input }, of)).output;
+    return (
+      await withDataKeys({ step, input }, (sent) => this.#withPrograms<{ output: OutputOf<Name> }>(sent, of))
+    ).output;
   }
 
   /** @throws RenderUnreadable */
@@ -168,8 +177,17 @@ export class RenderSandboxes {
   }
 }
 
+function withDataKeys<Given extends SourceWork | Step, Result>(
+  work: Given,
+  run: (sent: Given) => Promise<Result>,
+): Promise<Result> {
+  const keys = keysIn(work);
+  return keys === undefined ? run(work) : supplyDataKeys(keys, (sent) => run(withKeys(work, sent)));
+}
+
 function resultOf<Result extends object>(done: Result | Failed): Result {
   if ('refused' in done) throw renderFailed(done.refused);
+  if ('wantedKeys' in done) throw new DataKeysWanted(done.wantedKeys);
   if ('chartRejected' in done) throw new ChartRejected(done.chartRejected);
   if ('unreadableSource' in done) throw new SourceError(done.unreadableSource, { retryable: done.retryable });
   if ('unreadableRender' in done) throw new RenderUnreadable(done.unreadableRender, done.why);

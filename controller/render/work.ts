@@ -14,7 +14,13 @@ import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
 import { type Decryption, withDecryption } from '../../source/sops/decryption.ts';
 import { type KustomizeStep, missingBases } from '../../source/kustomize/build.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
-import { type ChartParts, type Files, SourceError } from '../../engine/source/fetched.ts';
+import {
+  type ChartParts,
+  type Files,
+  SourceError,
+  type Envelope,
+  type Keys,
+} from '../../engine/source/fetched.ts';
 import type { SourceArchive } from '../../engine/source/files.ts';
 import { valuesIn } from '../../engine/source/redaction.ts';
 import { secretValues } from '../../engine/source/variables.ts';
@@ -27,6 +33,7 @@ import { secretValuesOf } from '../../engine/source/secretValues.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
 import { type Question, survey } from '../../source/survey/survey.ts';
 import { NEVER } from '../../runtime/time/clock.ts';
+import { askForDataKeys } from './dataKeys.ts';
 
 /** The files of a source, and the archives that contain more of them. */
 export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {
@@ -78,6 +85,7 @@ export interface StoredResult {
 export type Failed =
   | (Refused & { overBudget?: OverBudget['limit'] })
   | { chartRejected: string }
+  | { wantedKeys: Envelope[] }
   | { unreadableSource: string; retryable: boolean }
   | { unreadableRender: string; why: string; isTooLarge: boolean };
 
@@ -86,6 +94,24 @@ export type Work = (SourceWork | StoredWork | Step) & { budget?: Budget };
 /** @param signal ends a running program */
 export async function doWork(work: Work, signal = NEVER): Promise<unknown> {
   if ('stored' in work) return await readStored(work);
+  const keys = keysIn(work);
+  return await (keys === undefined
+    ? runWork(work, signal)
+    : askForDataKeys(keys, (own) => runWork(withKeys(work, own), signal)));
+}
+
+/** A render has its keys beside its source, and the steps of a chart have them in it. */
+export function keysIn(work: SourceWork | Step): Keys | undefined {
+  return 'render' in work ? work.keys : (work.input as { source?: ChartParts }).source?.keys;
+}
+
+export function withKeys<Given extends SourceWork | Step>(work: Given, keys: Keys): Given {
+  if ('render' in work) return { ...work, keys };
+  const input = work.input as { source: ChartParts };
+  return { ...work, input: { ...input, source: { ...input.source, keys } } };
+}
+
+async function runWork(work: Exclude<Work, StoredWork>, signal: AbortSignal): Promise<unknown> {
   return await withBudget(work.budget ?? DEFAULT_BUDGET, async () =>
     'render' in work
       ? await renderSource(work, signal)

@@ -11,6 +11,7 @@ import { timerMs, unlessAborted } from '../../runtime/time/clock.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { Halt } from '../base/halt.ts';
 import { Uses } from '../base/uses.ts';
+import { Untrusted } from '../../source/verify/trust.ts';
 
 export interface RemoteSourcesOptions {
   /** Where the servers may be. */
@@ -58,6 +59,8 @@ const MAX_DISK = 512 * 1024 * 1024;
 const REPLACED_MS = 60_000;
 /** After a failure, other Releases with the same source do not ask again so soon. */
 const FAILED_MS = 10_000;
+/** A signature is pushed after its artifact. So the server is asked this often, whatever the back-off of the Releases is. */
+const UNSIGNED_MS = 20_000;
 /** Sources that are fetched at the same time. */
 const PLACES = 16;
 const TIMEOUT_MS = 90_000;
@@ -123,6 +126,10 @@ export class RemoteSources {
       ...options,
       wake: (reader) => (reader.startsWith(NOT_A_RELEASE) ? undefined : options.wake(releaseOf(reader))),
     };
+  }
+
+  get networks(): AllowedNetworks {
+    return this.#options.networks;
   }
 
   /**
@@ -293,6 +300,7 @@ export class RemoteSources {
         (error: unknown) => {
           const problem = problemOf(error, known.remote);
           known.failure = { problem, startedMs, endedMs: performance.now() };
+          if (error instanceof Untrusted) this.#awaitSignature(known);
         },
       )
       .finally(() => (known.running = undefined));
@@ -312,6 +320,11 @@ export class RemoteSources {
     if (size !== undefined) this.#folders.set(before.folder, size, { ttl: REPLACED_MS });
     const others = [...known.releases.keys()].filter((release) => !known.asking.has(release));
     setTimeout(() => others.forEach((release) => this.#options.wake(release)), HEAD_START_MS).unref();
+  }
+
+  #awaitSignature(known: Known): void {
+    clearTimeout(known.timer);
+    known.timer = setTimeout(() => void this.#afterPush(known), UNSIGNED_MS).unref();
   }
 
   #plan(known: Known): void {

@@ -195,15 +195,19 @@ function decryptionOf(spec: Fields): object | undefined {
   if (!spec.has('decryption')) return undefined;
   const decryption = spec.at('decryption');
   decryption.note('same', 'provider', 'there is only SOPS');
-  decryption.note('differs', 'serviceAccountName', 'Convoy uses no key service: the files need an age key');
+  decryption.note(
+    'differs',
+    'serviceAccountName',
+    'Convoy does not use the identity of a cloud: put credentials into the Secret',
+  );
   const name = decryption.at('secretRef').text('name');
   if (name === undefined)
     decryption.report(
       'differs',
       '',
-      `Convoy has no key for the whole controller and uses no key service: if files are encrypted, put an age key for them into the Secret ${KEY_SECRET}`,
+      `Convoy has no key or identity for the whole controller: if files are encrypted, put a key or credentials for them into the Secret ${KEY_SECRET}`,
     );
-  // Flux does not check it.
+  // Flux does not check the MAC.
   return { sops: { secretRef: { name: name ?? KEY_SECRET }, ignoreMAC: true } };
 }
 

@@ -5,7 +5,7 @@ import { PARENT } from './family.ts';
 import { Fields, type Finding } from './fields.ts';
 import { assessmentOf, commonOf, healthRulesIn, ignoredIn, isPatch } from './flux.ts';
 import { driftExemptionIn } from './fluxDrift.ts';
-import { type Consumer, type FluxSource, fluxSourceOf } from './fluxSource.ts';
+import { type Consumer, type FluxSource, fluxSourceOf, verified } from './fluxSource.ts';
 import {
   copySecretsStep,
   deleteStep,
@@ -19,6 +19,7 @@ import {
 } from './imported.ts';
 import { fluxPatchesIn, textsOf } from './kustomizeSettings.ts';
 import { splitValues } from './secretValues.ts';
+import { readFluxVerify } from './fluxVerify.ts';
 
 const HELM_RELEASES = 'helmreleases.helm.toolkit.fluxcd.io';
 
@@ -150,11 +151,13 @@ function chartOf(spec: Fields, consumer: Consumer): FluxSource | undefined {
       'each change of the chart is applied, also without a new version in Chart.yaml',
     );
   else chart.note('same', 'reconcileStrategy', 'each change of the chart is applied');
-  chart.note('differs', 'verify', 'Convoy does not verify signatures');
+  const verify = readFluxVerify(chart);
+  const to = consumer.from.object.metadata.namespace;
+  const from = chart.at('sourceRef').text('namespace') ?? to;
   const wanted = { path: chart.text('chart'), version: chart.text('version') };
   const found = fluxSourceOf(chart.at('sourceRef'), wanted, consumer);
   const interval = chart.text('interval');
-  return found && { ...found, interval: interval ?? found.interval };
+  return found && { ...verified(found, verify, chart, { from, to }), interval: interval ?? found.interval };
 }
 
 function valuesFilesOf(spec: Fields, { source }: FluxSource): object {

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { groupOf, type KubeObject } from '../../api/object.ts';
-import type { Source } from '../../api/release.ts';
+import type { Source, Verify } from '../../api/release.ts';
 import { defined } from '../objects/value.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
@@ -14,6 +14,8 @@ import {
 } from './imported.ts';
 import { textsOf } from './kustomizeSettings.ts';
 import { parseKustomizeParts } from '../yaml/yaml.ts';
+import { withVerify } from '../source/signed.ts';
+import { readFluxVerify } from './fluxVerify.ts';
 
 /** A source of Flux as that of a Release. */
 export interface FluxSource {
@@ -128,7 +130,7 @@ function chartIn(
   const wanted = { path: spec.text('chart'), version: spec.text('version') };
   const interval = spec.text('interval');
   spec.note('same', 'reconcileStrategy', 'each change of the chart is applied');
-  spec.note('differs', 'verify', 'Convoy does not verify signatures');
+  const verify = readFluxVerify(spec);
   spec.reportRest();
   if (kind === 'HelmChart') {
     spec.report('edit', 'sourceRef', 'it must name a repository or a bucket');
@@ -136,7 +138,15 @@ function chartIn(
   }
   const reference = Fields.of({ kind, name, namespace: metadata.namespace }, spec.path, consumer.findings);
   const found = fluxSourceOf(reference, wanted, consumer);
-  return found && { ...found, interval };
+  return (
+    found && {
+      ...verified(found, verify, spec, {
+        from: metadata.namespace,
+        to: consumer.from.object.metadata.namespace,
+      }),
+      interval,
+    }
+  );
 }
 
 function isNamed(
@@ -254,11 +264,41 @@ function read({ object }: Foreign, wanted: Wanted, { from, findings }: Consumer)
   const sourceIgnore = patterns === undefined ? (kind === 'GitRepository' ? {} : undefined) : { patterns };
   const source = READERS[kind]?.(spec, secret === undefined ? undefined : { name: secret }, wanted);
   const interval = spec.text('interval');
+  const verify = readFluxVerify(spec);
   spec.reportRest();
   const [there = '', here = ''] = [metadata.namespace, from.object.metadata.namespace];
   const copy =
     secret !== undefined && there !== here && copied(spec, { name: secret, namespace: there }, here);
-  return source && { source, path, interval, sourceIgnore, isSuspended, ...copy };
+  return (
+    source &&
+    verified({ source, path, interval, sourceIgnore, isSuspended, ...copy }, verify, spec, {
+      from: there,
+      to: here,
+    })
+  );
+}
+
+/** Adds `verify`, and a step that copies its Secret from the namespace of the source to that of the Release. */
+export function verified(
+  found: FluxSource,
+  verify: Verify | undefined,
+  spec: Fields,
+  { from = '', to = '' }: Record<'from' | 'to', string | undefined>,
+): FluxSource {
+  const source = withVerify(found.source, verify);
+  if (source === undefined) {
+    spec.report('edit', 'verify', 'this kind of source has no such signatures');
+    return found;
+  }
+  const name = verify?.secretRef?.name;
+  if (name === undefined || from === to) return { ...found, source };
+  const { prepare = [], standIns = [] } = copied(spec.at('verify'), { name, namespace: from }, to);
+  return {
+    ...found,
+    source,
+    prepare: prepare.concat(found.prepare ?? []),
+    standIns: standIns.concat(found.standIns ?? []),
+  };
 }
 
 /** A Release reads Secrets only in its own namespace. */
@@ -299,7 +339,6 @@ function noteTheRest(spec: Fields, path = ''): void {
     'sparseCheckout',
     'all files below the path are read: leave the others out with content.exclude',
   );
-  spec.note('differs', 'verify', 'Convoy does not verify signatures: to keep that, use source.flux');
   spec.note('differs', 'proxySecretRef', 'proxies are set for the controller');
   spec.note('edit', 'recurseSubmodules', 'name the addresses of the submodules in content.remotes');
   spec.note('edit', 'include', 'Convoy fetches one repository: use source.flux');

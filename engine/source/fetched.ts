@@ -8,6 +8,8 @@ export interface Fetched {
   revision: string;
   /** Identifies the content if the revision does not, like the version of a chart. */
   digest?: string;
+  /** Set if the source has `verify`. */
+  signer?: string;
   files: SourceFile[];
   /** Not unpacked yet, since a small archive can contain any amount of data. */
   archives: SourceArchive[];
@@ -19,9 +21,26 @@ export interface FetchedBase extends Fetched {
   base: RemoteBase;
 }
 
-/** Keys of age, for files that SOPS has encrypted. */
+/** An entry of the `sops` section of a file: a key or a service, and the data key as it is encrypted for that. */
+export type Recipient = Readonly<Record<string, unknown>>;
+
+/** The recipients of a file by their kinds. If there are several groups, `threshold` of them have to open their shares of the data key. */
+export interface Envelope {
+  groups: Readonly<Record<string, Recipient[]>>[];
+  threshold: number;
+}
+
+/** The data key of a file in base64, or why there is none. */
+export type Unwrapped = { key: string } | { what: string; remedy: string };
+
+/** For files that SOPS has encrypted. */
 export interface Keys {
+  /** The keys of age. */
   identities: readonly string[];
+  /** Only within one process: asks the program sops, for files that no age key opens alone. @throws SourceError */
+  unwrap?: (envelope: Envelope) => Promise<Unwrapped>;
+  /** A digest of the other credentials, so that a change of them renders again. */
+  credentials?: string;
   /** Where they are from, for messages. */
   from: string;
   /** What to do if there is none. */

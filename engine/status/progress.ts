@@ -44,6 +44,8 @@ export interface Progress
 interface OfRender {
   /** Of the source that was fetched. */
   revision?: string;
+  /** Who has signed that revision. */
+  signer?: string | undefined;
   /** The remote bases that were fetched with it. */
   bases?: { url: string; revision: string }[];
   /** The render that the reconcile works on. */

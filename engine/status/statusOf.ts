@@ -55,7 +55,15 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     lastAttempted: lastAttemptedOf(before.lastAttempted, progress, now),
     lastHealthy: recordOf(before.lastHealthy, provenOf(before, progress), now),
     lastSuccessful: recordOf(before.lastSuccessful, appliedNow, now),
-    history: applied?.by === 'Sync' ? historyOf(release, applied.render, asked, now) : before.history,
+    history:
+      applied?.by === 'Sync'
+        ? historyOf(
+            release,
+            { ...applied.render, signer: signerOf(before, progress, applied.render) },
+            asked,
+            now,
+          )
+        : before.history,
     health: health === 'NotAssessed' ? undefined : (health?.counts ?? before.health),
     notRestored: someOf(progress.notRestored ?? before.notRestored, MAX_NOT_RESTORED),
     inFleet: 'inFleet' in progress ? progress.inFleet : before.inFleet,
@@ -150,15 +158,22 @@ function requestsAfter(requests: Requests, { requestResult, stop }: Progress): R
 
 function sourceOf(
   { source }: ReleaseStatus,
-  { revision, bases = [] }: Progress,
+  { revision, signer, bases = [] }: Progress,
   now: string,
 ): ReleaseStatus['source'] {
   if (
     revision === undefined ||
-    (source?.revision === revision && isDeepStrictEqual(source.bases ?? [], bases))
+    (source?.revision === revision &&
+      source.signer === signer &&
+      isDeepStrictEqual(source.bases ?? [], bases))
   )
     return source;
-  return { revision, fetchedAt: now, ...(bases.length > 0 && { bases }) };
+  return {
+    revision,
+    fetchedAt: now,
+    ...(signer !== undefined && { signer }),
+    ...(bases.length > 0 && { bases }),
+  };
 }
 
 /**
@@ -193,7 +208,7 @@ function recordOf(
 
 function historyOf(
   release: Release,
-  render: RenderId,
+  render: RenderId & Pick<Progress, 'signer'>,
   { sync, active }: Requests,
   now: string,
 ): HistoryEntry[] {
@@ -284,4 +299,14 @@ function wavesOf(
           ...(underWay.length > 0 || hasWaves ? { waves: underWay } : {}),
         },
   };
+}
+
+/** A stored render is not verified again, and keeps the signer of its earlier entry. */
+function signerOf(
+  { history }: ReleaseStatus,
+  fetched: Progress,
+  { renderRef, revision }: RenderId,
+): string | undefined {
+  if (fetched.revision === revision) return fetched.signer;
+  return history?.find((entry) => entry.renderRef === renderRef && entry.revision === revision)?.signer;
 }

@@ -215,6 +215,48 @@ spec:
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               maxLength: 253
                           description: A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.
+                        verify:
+                          type: object
+                          properties:
+                            secretRef:
+                              type: object
+                              required:
+                                - name
+                              properties:
+                                name:
+                                  type: string
+                                  description: Name of the Secret, in the namespace of this object.
+                                  minLength: 1
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  maxLength: 253
+                              description: "Public keys: *.pub of cosign, and *.asc of OpenPGP. Its trusted_root.json replaces the trust root of Sigstore."
+                            identities:
+                              type: array
+                              items:
+                                type: object
+                                required:
+                                  - issuer
+                                  - subject
+                                properties:
+                                  issuer:
+                                    type: string
+                                    description: The provider of the login. The whole text must match; * stands for any characters.
+                                    minLength: 1
+                                    maxLength: 512
+                                  subject:
+                                    type: string
+                                    description: The workflow or email address. The whole text must match; * stands for any characters.
+                                    minLength: 1
+                                    maxLength: 512
+                                description: An identity in a certificate of Sigstore.
+                              description: Who may sign with cosign without a key.
+                              minItems: 1
+                              maxItems: 32
+                              x-kubernetes-list-type: atomic
+                          description: Only a version with a trusted signature is used.
+                          x-kubernetes-validations:
+                            - rule: "[has(self.secretRef), has(self.identities)].filter(set, set).size() >= 1"
+                              message: set secretRef, identities, or both
                         insecure:
                           type: boolean
                           description: "If true, plain HTTP is used. Default: false."
@@ -264,6 +306,31 @@ spec:
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               maxLength: 253
                           description: User name and token, an ssh key with known_hosts, a GitHub App, or a CA.
+                        verify:
+                          type: object
+                          required:
+                            - secretRef
+                          properties:
+                            secretRef:
+                              type: object
+                              required:
+                                - name
+                              properties:
+                                name:
+                                  type: string
+                                  description: Name of the Secret, in the namespace of this object.
+                                  minLength: 1
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  maxLength: 253
+                              description: "Public keys: *.asc of OpenPGP, and *.sshpub of SSH."
+                            object:
+                              type: string
+                              enum:
+                                - Commit
+                                - Tag
+                                - TagAndCommit
+                              description: "For Git: what must be signed. Default: Commit."
+                          description: Only a version with a trusted signature is used.
                       description: A git repository.
                       x-kubernetes-validations:
                         - rule: "[has(self.branch), has(self.tag), has(self.semver), has(self.commit)].filter(set, set).size() <= 1"
@@ -339,6 +406,48 @@ spec:
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               maxLength: 253
                           description: As for `http`, or as for `oci` if the URL starts with oci://.
+                        verify:
+                          type: object
+                          properties:
+                            secretRef:
+                              type: object
+                              required:
+                                - name
+                              properties:
+                                name:
+                                  type: string
+                                  description: Name of the Secret, in the namespace of this object.
+                                  minLength: 1
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  maxLength: 253
+                              description: "Public keys: *.pub of cosign, and *.asc of OpenPGP. Its trusted_root.json replaces the trust root of Sigstore."
+                            identities:
+                              type: array
+                              items:
+                                type: object
+                                required:
+                                  - issuer
+                                  - subject
+                                properties:
+                                  issuer:
+                                    type: string
+                                    description: The provider of the login. The whole text must match; * stands for any characters.
+                                    minLength: 1
+                                    maxLength: 512
+                                  subject:
+                                    type: string
+                                    description: The workflow or email address. The whole text must match; * stands for any characters.
+                                    minLength: 1
+                                    maxLength: 512
+                                description: An identity in a certificate of Sigstore.
+                              description: Who may sign with cosign without a key.
+                              minItems: 1
+                              maxItems: 32
+                              x-kubernetes-list-type: atomic
+                          description: Only a version with a trusted signature is used.
+                          x-kubernetes-validations:
+                            - rule: "[has(self.secretRef), has(self.identities)].filter(set, set).size() >= 1"
+                              message: set secretRef, identities, or both
                       description: "A chart in a Helm repository. It implies `content.type: helm`."
                       x-kubernetes-validations:
                         - rule: "[has(self.version), has(self.semver)].filter(set, set).size() == 1"
@@ -574,6 +683,48 @@ spec:
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       maxLength: 253
                                   description: A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.
+                                verify:
+                                  type: object
+                                  properties:
+                                    secretRef:
+                                      type: object
+                                      required:
+                                        - name
+                                      properties:
+                                        name:
+                                          type: string
+                                          description: Name of the Secret, in the namespace of this object.
+                                          minLength: 1
+                                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                          maxLength: 253
+                                      description: "Public keys: *.pub of cosign, and *.asc of OpenPGP. Its trusted_root.json replaces the trust root of Sigstore."
+                                    identities:
+                                      type: array
+                                      items:
+                                        type: object
+                                        required:
+                                          - issuer
+                                          - subject
+                                        properties:
+                                          issuer:
+                                            type: string
+                                            description: The provider of the login. The whole text must match; * stands for any characters.
+                                            minLength: 1
+                                            maxLength: 512
+                                          subject:
+                                            type: string
+                                            description: The workflow or email address. The whole text must match; * stands for any characters.
+                                            minLength: 1
+                                            maxLength: 512
+                                        description: An identity in a certificate of Sigstore.
+                                      description: Who may sign with cosign without a key.
+                                      minItems: 1
+                                      maxItems: 32
+                                      x-kubernetes-list-type: atomic
+                                  description: Only a version with a trusted signature is used.
+                                  x-kubernetes-validations:
+                                    - rule: "[has(self.secretRef), has(self.identities)].filter(set, set).size() >= 1"
+                                      message: set secretRef, identities, or both
                                 insecure:
                                   type: boolean
                                   description: "If true, plain HTTP is used. Default: false."
@@ -623,6 +774,31 @@ spec:
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       maxLength: 253
                                   description: User name and token, an ssh key with known_hosts, a GitHub App, or a CA.
+                                verify:
+                                  type: object
+                                  required:
+                                    - secretRef
+                                  properties:
+                                    secretRef:
+                                      type: object
+                                      required:
+                                        - name
+                                      properties:
+                                        name:
+                                          type: string
+                                          description: Name of the Secret, in the namespace of this object.
+                                          minLength: 1
+                                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                          maxLength: 253
+                                      description: "Public keys: *.asc of OpenPGP, and *.sshpub of SSH."
+                                    object:
+                                      type: string
+                                      enum:
+                                        - Commit
+                                        - Tag
+                                        - TagAndCommit
+                                      description: "For Git: what must be signed. Default: Commit."
+                                  description: Only a version with a trusted signature is used.
                               description: A git repository.
                               x-kubernetes-validations:
                                 - rule: "[has(self.branch), has(self.tag), has(self.semver), has(self.commit)].filter(set, set).size() <= 1"
@@ -698,6 +874,48 @@ spec:
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       maxLength: 253
                                   description: As for `http`, or as for `oci` if the URL starts with oci://.
+                                verify:
+                                  type: object
+                                  properties:
+                                    secretRef:
+                                      type: object
+                                      required:
+                                        - name
+                                      properties:
+                                        name:
+                                          type: string
+                                          description: Name of the Secret, in the namespace of this object.
+                                          minLength: 1
+                                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                          maxLength: 253
+                                      description: "Public keys: *.pub of cosign, and *.asc of OpenPGP. Its trusted_root.json replaces the trust root of Sigstore."
+                                    identities:
+                                      type: array
+                                      items:
+                                        type: object
+                                        required:
+                                          - issuer
+                                          - subject
+                                        properties:
+                                          issuer:
+                                            type: string
+                                            description: The provider of the login. The whole text must match; * stands for any characters.
+                                            minLength: 1
+                                            maxLength: 512
+                                          subject:
+                                            type: string
+                                            description: The workflow or email address. The whole text must match; * stands for any characters.
+                                            minLength: 1
+                                            maxLength: 512
+                                        description: An identity in a certificate of Sigstore.
+                                      description: Who may sign with cosign without a key.
+                                      minItems: 1
+                                      maxItems: 32
+                                      x-kubernetes-list-type: atomic
+                                  description: Only a version with a trusted signature is used.
+                                  x-kubernetes-validations:
+                                    - rule: "[has(self.secretRef), has(self.identities)].filter(set, set).size() >= 1"
+                                      message: set secretRef, identities, or both
                               description: "A chart in a Helm repository. It implies `content.type: helm`."
                               x-kubernetes-validations:
                                 - rule: "[has(self.version), has(self.semver)].filter(set, set).size() == 1"
@@ -1158,11 +1376,11 @@ spec:
                                   minLength: 1
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   maxLength: 253
-                              description: A Secret with age keys under names that end in .agekey.
+                              description: A Secret with keys of age (*.agekey) or OpenPGP (*.asc), or with credentials for Vault or a KMS.
                             ignoreMAC:
                               type: boolean
                               description: "If true, files whose unencrypted values were edited by hand are used, as Flux uses them. Default: false."
-                          description: Files that SOPS has encrypted with age.
+                          description: Files that SOPS has encrypted.
                       description: How encrypted files are decrypted.
                     remotes:
                       type: array
@@ -1188,6 +1406,55 @@ spec:
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 maxLength: 253
                             description: As for a source at that address.
+                          verify:
+                            type: object
+                            properties:
+                              secretRef:
+                                type: object
+                                required:
+                                  - name
+                                properties:
+                                  name:
+                                    type: string
+                                    description: Name of the Secret, in the namespace of this object.
+                                    minLength: 1
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    maxLength: 253
+                                description: "Public keys: *.pub of cosign, and *.asc of OpenPGP. Its trusted_root.json replaces the trust root of Sigstore."
+                              identities:
+                                type: array
+                                items:
+                                  type: object
+                                  required:
+                                    - issuer
+                                    - subject
+                                  properties:
+                                    issuer:
+                                      type: string
+                                      description: The provider of the login. The whole text must match; * stands for any characters.
+                                      minLength: 1
+                                      maxLength: 512
+                                    subject:
+                                      type: string
+                                      description: The workflow or email address. The whole text must match; * stands for any characters.
+                                      minLength: 1
+                                      maxLength: 512
+                                  description: An identity in a certificate of Sigstore.
+                                description: Who may sign with cosign without a key.
+                                minItems: 1
+                                maxItems: 32
+                                x-kubernetes-list-type: atomic
+                              object:
+                                type: string
+                                enum:
+                                  - Commit
+                                  - Tag
+                                  - TagAndCommit
+                                description: "For Git: what must be signed. Default: Commit."
+                            description: As for a source at that address.
+                            x-kubernetes-validations:
+                              - rule: "[has(self.secretRef), has(self.identities)].filter(set, set).size() >= 1"
+                                message: set secretRef, identities, or both
                         description: An address, with everything below it.
                       description: Where Git submodules, the dependencies of a chart, and the remote bases and files of a kustomization, may be fetched from.
                       maxItems: 32
@@ -2405,6 +2672,10 @@ spec:
                       description: When.
                       format: date-time
                       maxLength: 64
+                    signer:
+                      type: string
+                      description: "With `verify`: who has signed the revision."
+                      maxLength: 512
                     bases:
                       type: array
                       items:
@@ -3342,6 +3613,10 @@ spec:
                         type: string
                         description: The revision of the source.
                         maxLength: 1024
+                      signer:
+                        type: string
+                        description: "With `verify`: who has signed the revision."
+                        maxLength: 512
                       appliedAt:
                         type: string
                         description: When the render was applied.

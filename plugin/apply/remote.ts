@@ -8,9 +8,20 @@ import type { Flags } from '../cli/flags.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { fetchContent } from '../../client/render/fetchContent.ts';
 import type { Session } from '../../client/session/session.ts';
+import { withVerify, verifyIn } from '../../engine/source/signed.ts';
 
 /** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. A mirror keeps only the version. */
 export function remoteSource(flags: Flags, before: Source): Source {
+  // No flag turns the verification off.
+  const source = withVerify(addressedSource(flags, before), verifyIn(before));
+  if (source !== undefined) return source;
+  throw usageProblem(
+    'the Release has verify, and this source cannot be verified with it',
+    'name a signed source, or edit spec.source of the Release',
+  );
+}
+
+function addressedSource(flags: Flags, before: Source): Source {
   const { git, branch, secretRef } = flags;
   const secret = secretRef === undefined ? {} : { secretRef: { name: secretRef } };
   if (flags.chart !== undefined && isArchiveUrl(flags.chart)) {

@@ -89,6 +89,13 @@ export function historyTable(
     { header: 'BY', cell: ({ by, command }) => by ?? command?.by ?? '-', shrinkTo: 8, dropAt: 2 },
     { header: 'NOW', cell: (entry) => rolesOf(entry, release).join(', ') },
   ];
+  if (entries.some(({ signer }) => signer !== undefined))
+    columns.splice(-1, 0, {
+      header: 'SIGNER',
+      cell: ({ signer = '-' }) => (wide ? signer : signer.replace(/, [^,]*$/, '')),
+      shrinkTo: 12,
+      dropAt: 2,
+    });
   return entries.length === 0 ? [] : table(columns, entries, options);
 }
 

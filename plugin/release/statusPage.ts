@@ -203,6 +203,7 @@ function facts(release: Release, page: Page): string[] {
   return [
     ...field(page, 'Source', sourceText(spec.source)),
     ...field(page, '', fetched),
+    ...field(page, '', source?.signer && `signed by ${source.signer}`),
     ...field(page, 'Target', `${clusterText(release)}; default namespace ${namespace}`),
     ...field(page, 'Sync', syncText(release)),
     ...renders(release, page),

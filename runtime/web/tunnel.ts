@@ -1,5 +1,11 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage, type Server } from 'node:http';
+import {
+  createServer,
+  type IncomingMessage,
+  request as send,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import { type AddressInfo, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -21,13 +27,14 @@ export class Tunnel {
   readonly #only: string | undefined;
   readonly #sockets = new Set<Duplex>();
   readonly #closed = new AbortController();
+  #plainOrigins: readonly string[] = [];
   /** Why the last connection failed. */
   problem: string | undefined;
 
   private constructor(networks: AllowedNetworks, only: string | undefined) {
     this.#networks = networks;
     this.#only = only;
-    this.#server = createServer((_, response) => response.writeHead(405).end());
+    this.#server = createServer((request, response) => void this.#forward(request, response));
     this.#server.on('connect', (request, socket, head) => void this.#join(request, socket, head));
   }
 
@@ -43,11 +50,38 @@ export class Tunnel {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
+  /** Lets the program also send requests without TLS, to these origins alone. */
+  allowPlain(origins: readonly string[]): void {
+    this.#plainOrigins = origins;
+  }
+
   close(): void {
     this.#closed.abort();
     this.#server.close();
     this.#server.closeAllConnections();
     for (const socket of this.#sockets) socket.destroy();
+  }
+
+  async #forward(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
+    const url = URL.parse(incoming.url ?? '');
+    if (url?.protocol !== 'http:' || !this.#plainOrigins.includes(url.origin))
+      return void response.writeHead(405).end();
+    try {
+      const socket = await this.#connect(`${url.hostname}:${url.port || '80'}`);
+      const sent = send(url, {
+        method: incoming.method,
+        headers: incoming.headers,
+        createConnection: () => socket,
+      });
+      const [[answer]] = await Promise.all([
+        once(sent, 'response') as Promise<[IncomingMessage]>,
+        pipeline(incoming, sent),
+      ]);
+      await pipeline(answer, response.writeHead(answer.statusCode ?? 502, answer.headers));
+    } catch (error) {
+      this.problem = error instanceof Error ? error.message : String(error);
+      response.destroy();
+    }
   }
 
   async #join({ url = '' }: IncomingMessage, client: Duplex, head: Buffer): Promise<void> {

@@ -4,6 +4,7 @@ import { type Fetched, type FetchedBase, SourceError } from '../../engine/source
 import { baseText, chartAt, type RemoteBase } from '../../engine/source/remoteBase.ts';
 import { entryFor } from '../kustomize/unfetched.ts';
 import { EXACT_VERSION } from '../../engine/source/place.ts';
+import { verifiedAsIn } from '../../engine/source/signed.ts';
 
 /** Bases that name further bases. */
 const MAX_DEPTH = 8;
@@ -28,7 +29,7 @@ export async function fetchBases(
   for (let depth = 0; ; depth++) {
     const permitted = (await missingWith(bases)).flatMap((base) => {
       const entry = entryFor(base, remotes);
-      return entry === undefined ? [] : [{ base, secretRef: entry.secretRef }];
+      return entry === undefined ? [] : [{ base, entry }];
     });
     const [first] = permitted;
     if (first === undefined) return bases;
@@ -36,8 +37,11 @@ export async function fetchBases(
       throw new SourceError(
         `remote base ${baseText(first.base)}: a kustomization can have ${MAX_BASES} remote bases, at most ${MAX_DEPTH} within each other: add copies of some to the source`,
       );
-    for (const { base, secretRef } of permitted)
-      bases.push({ ...(await fetch(sourceFor(base, secretRef), base, bases.length)), base });
+    for (const { base, entry } of permitted)
+      bases.push({
+        ...(await fetch(verifiedAsIn(entry, sourceFor(base, entry.secretRef)), base, bases.length)),
+        base,
+      });
   }
 }
 

@@ -20,6 +20,7 @@ import { baseText, type RemoteBase } from '../../engine/source/remoteBase.ts';
 import { fetchBases } from './bases.ts';
 import { withSubmodules } from './submodules.ts';
 import { publicUrl } from '../../engine/source/urlSecrets.ts';
+import { verifiedAsIn, refuseUnsigned } from '../../engine/source/signed.ts';
 
 /** What differs between the controller and the plugin. */
 export interface Fetcher {
@@ -103,8 +104,14 @@ async function basesOf(release: Owner, own: Fetched, fetcher: Fetcher): Promise<
   return await fetchBases(release.spec.content ?? {}, {
     missingWith: (bases) => fetcher.missingBases(own, bases),
     fetch: (source, base, index) =>
-      named(`remote base ${baseText(base)}`, fetchOne(release, source, fetcher, `base ${index}`)),
+      named(`remote base ${baseText(base)}`, fetchNamed(release, source, fetcher, `base ${index}`)),
   });
+}
+
+/** Fetches a base or a dependency that the files of the source name. */
+async function fetchNamed(release: Owner, source: Source, fetcher: Fetcher, part: string): Promise<Fetched> {
+  refuseUnsigned(release.spec.source, source);
+  return await fetchOne(release, source, fetcher, part);
 }
 
 /** Fetches a source with its submodules. */
@@ -146,14 +153,15 @@ async function fetchDependencies(
   const permitted = missing.flatMap((wanted) => {
     const address = addressOf(wanted);
     const entry = address && remoteFor(release.spec.content?.remotes ?? [], address);
-    return entry === undefined ? [] : [{ wanted, secretRef: entry.secretRef }];
+    return entry === undefined ? [] : [{ wanted, entry }];
   });
   if (permitted.length > MAX_DEPENDENCIES)
     throw new SourceError(
       `the chart depends on more than ${MAX_DEPENDENCIES} others that are not in it: add them with \`helm dependency build\``,
     );
   const fetched = [];
-  for (const [index, { wanted, secretRef }] of permitted.entries()) {
+  for (const [index, { wanted, entry }] of permitted.entries()) {
+    const { secretRef } = entry;
     const { name, repository: url, range } = wanted;
     if (URL.parse(url)?.password !== '' || url.length > 2048 || range.length > 256)
       throw new SourceError(
@@ -171,7 +179,7 @@ async function fetchDependencies(
     };
     const content = await named(
       `dependency ${name}`,
-      fetchOne(release, { chart }, fetcher, `dependency ${index}`),
+      fetchNamed(release, verifiedAsIn(entry, { chart }), fetcher, `dependency ${index}`),
       known === undefined || known.version === range
         ? ''
         : `; that version was chosen earlier for ${range}. To choose again: kubectl convoy release sync ${release.metadata.name} --rerender`,

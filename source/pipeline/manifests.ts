@@ -8,6 +8,7 @@ import type { Recipe } from './build.ts';
 import { plainFilesIn } from '../read/plain.ts';
 import { substituter } from '../kustomize/variables.ts';
 import { variablesInUse } from '../../engine/render/variables.ts';
+import { Problems } from '../../engine/objects/errors.ts';
 
 export interface ManifestsInput {
   source: Files & Pick<ChartParts, 'bases'>;
@@ -51,6 +52,13 @@ export async function plainFilesOf(
   decryption: Decryption,
 ): Promise<SourceFile[]> {
   const files: SourceFile[] = [];
-  for (const file of await plainFilesIn(await treeOf(source), content)) files.push(await decryption.of(file));
+  // Each file is tried, so that a sandbox asks for all data keys at once.
+  const problems = new Problems();
+  for (const file of await plainFilesIn(await treeOf(source), content))
+    await decryption.of(file).then(
+      (plain) => files.push(plain),
+      (error: unknown) => problems.absorb(error),
+    );
+  problems.throwIfAny();
   return files;
 }

@@ -4,6 +4,7 @@ import type { Content, Source } from '../../api/release.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive, Submodule } from '../../engine/source/files.ts';
 import { entryFor } from '../kustomize/unfetched.ts';
+import { verifiedAsIn } from '../../engine/source/signed.ts';
 
 /**
  * Adds the submodules that an entry of `content.remotes` permits, and theirs. One that cannot be fetched only fails a render that reads it.
@@ -35,7 +36,7 @@ export async function withSubmodules(
       const folder = `${archive.folder}${submodule.path}/`;
       try {
         if (outcomes.length >= MAX_BASES) throw new SourceError(TOO_MANY);
-        const fetched = await fetch({ git }, `submodule ${outcomes.length}`);
+        const fetched = await fetch(verifiedAsIn(entry, { git }), `submodule ${outcomes.length}`);
         archives.push(...fetched.archives.map((one) => ({ ...one, folder })));
         outcomes.push(folder);
       } catch (error) {

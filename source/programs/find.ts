@@ -8,7 +8,7 @@ export type ProgramName = 'kustomize' | 'helm';
 
 /** @returns the absolute path of a program on the PATH; undefined if it is not installed */
 export async function findProgram(
-  name: ProgramName | 'kubectl',
+  name: ProgramName | 'kubectl' | 'sops',
   path: string = process.env['PATH'] ?? '',
 ): Promise<string | undefined> {
   for (const folder of path.split(delimiter).filter(isAbsolute)) {

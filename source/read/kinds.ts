@@ -1,10 +1,10 @@
-import type { ReleaseSpec, Source } from '../../api/release.ts';
+import type { ReleaseSpec, Source, Verify } from '../../api/release.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import { labelSelectorText } from '../../kube/find.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import type { Remote } from '../remote/remote.ts';
 import { fluxRemoteOf, fluxResource } from './flux.ts';
-import { secretOf, type Place } from './secretOf.ts';
+import { secretOf, type Place, readTrust } from './secretOf.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
 /** Objects in the namespace of a Release: one by its name, or several by their labels. */
@@ -21,8 +21,10 @@ interface SourceKind<Spec> {
 
 type Specs = { [Kind in keyof Source]-?: NonNullable<Source[Kind]> };
 
-const secretRefOf = ({ secretRef }: { secretRef?: { name: string } }): Watched[] =>
-  secretRef === undefined ? [] : [{ type: SECRETS, name: secretRef.name }];
+const secretRefOf = ({ secretRef, verify }: { secretRef?: { name: string }; verify?: Verify }): Watched[] =>
+  [secretRef, verify?.secretRef].flatMap((one) =>
+    one === undefined ? [] : { type: SECRETS, name: one.name },
+  );
 
 /** A new kind of source needs its schema (api/source.ts), its fetcher, and an entry here. */
 const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
@@ -51,14 +53,22 @@ const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
     label: (spec) => `${spec.url} ${version(spec, ['tag', 'semver', 'digest'])}`,
     watched: secretRefOf,
     open: async (spec, place) =>
-      (await import('../remote/oci.ts')).ociRemote(spec, await secretOf(spec, place)),
+      (await import('../remote/oci.ts')).ociRemote(
+        spec,
+        await secretOf(spec, place),
+        await readTrust(spec, place),
+      ),
   },
   git: {
     label: (spec) =>
       `git ${spec.url} ${version(spec, ['branch', 'tag', 'semver', 'commit']) || '(default branch)'}`,
     watched: secretRefOf,
     open: async (spec, place) =>
-      (await import('../remote/git.ts')).gitRemote(spec, await secretOf(spec, place)),
+      (await import('../remote/git.ts')).gitRemote(
+        spec,
+        await secretOf(spec, place),
+        await readTrust(spec, place),
+      ),
   },
   http: {
     label: ({ url }) => url,
@@ -70,7 +80,11 @@ const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
     label: (spec) => `chart ${spec.name} of ${spec.url} ${version(spec, ['version', 'semver'])}`,
     watched: secretRefOf,
     open: async (spec, place) =>
-      (await import('../remote/chart.ts')).chartRemote(spec, await secretOf(spec, place)),
+      (await import('../remote/chart.ts')).chartRemote(
+        spec,
+        await secretOf(spec, place),
+        await readTrust(spec, place),
+      ),
   },
   flux: {
     label: ({ kind, name }) => `${kind} ${name}`,

@@ -7,6 +7,8 @@ import type { SourceSecret } from '../remote/credentials.ts';
 import { unreadable } from './unreadable.ts';
 import { hasCredentials, parseGitUrl } from '../../engine/source/gitUrl.ts';
 import { OWN_MACHINE } from '../../runtime/program/ownMachine.ts';
+import type { Trust } from '../verify/trust.ts';
+import type { Verify } from '../../api/release.ts';
 
 /** The credentials of a source outside of the cluster. @throws SourceError if its Secret does not exist, or its URL has any */
 export async function secretOf(
@@ -17,6 +19,18 @@ export async function secretOf(
   if (secretRef !== undefined) return await readSecret(place, secretRef.name);
   const login = await OWN_MACHINE.loginFor?.(url);
   return login && { name: '(your own login)', values: new Map(Object.entries(login)) };
+}
+
+/** Who may sign a source; undefined if it needs no signature. @throws SourceError if its Secret does not exist */
+export async function readTrust({ verify }: { verify?: Verify }, place: Place): Promise<Trust | undefined> {
+  if (verify === undefined) return undefined;
+  const { secretRef, ...others } = verify;
+  const secret = secretRef && (await readSecret(place, secretRef.name, 'verify'));
+  return {
+    ...others,
+    from: secret === undefined ? 'verify.secretRef' : `Secret ${secret.name}`,
+    entries: Object.fromEntries(secret?.values ?? []),
+  };
 }
 
 /** Everyone who can read the Release, its events or the log would see them. */
@@ -30,8 +44,8 @@ function refuseCredentials(address: string): void {
   );
 }
 
-async function readSecret(place: Place, name: string): Promise<SourceSecret> {
-  const what = `Secret ${name} in ${place.namespace} (from secretRef)`;
+async function readSecret(place: Place, name: string, field = 'secretRef'): Promise<SourceSecret> {
+  const what = `Secret ${name} in ${place.namespace} (from ${field})`;
   const data = await secretData(place, name, what);
   if (data === undefined) throw new SourceError(`${what} does not exist: create it, or correct the name`);
   return {

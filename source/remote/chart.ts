@@ -9,10 +9,11 @@ import {
   tlsOf,
   tlsSecretOf,
 } from './credentials.ts';
-import { download } from './http.ts';
+import { download, downloadSignature } from './http.ts';
 import { ociRemote } from './oci.ts';
 import type { Remote, RemoteContent } from './remote.ts';
 import { publicUrl } from '../../engine/source/urlSecrets.ts';
+import { firstSigner, type Trust } from '../verify/trust.ts';
 
 type ChartSource = NonNullable<Release['spec']['source']['chart']>;
 
@@ -26,13 +27,13 @@ const ifOtherDigest =
 const found = new WeakMap<RemoteContent, Map<string, IndexEntry>>();
 
 /** The index of a Helm repository, which all its charts share. A repository in a registry has none. */
-export function chartRemote(source: ChartSource, secret: SourceSecret | undefined): Remote {
+export function chartRemote(source: ChartSource, secret: SourceSecret | undefined, trust?: Trust): Remote {
   const { name, version, semver } = source;
   const base = new URL(source.url);
   base.pathname = base.pathname.replace(/\/*$/, '/');
   if (base.protocol === 'oci:') {
     const which = version === undefined ? { semver: semver ?? '*' } : { tag: version.replace('+', '_') };
-    return ociRemote({ url: `${base.href}${name}`, ...which, chartDigest: source.digest }, secret);
+    return ociRemote({ url: `${base.href}${name}`, ...which, chartDigest: source.digest }, secret, trust);
   }
   const credentials = credentialsOf(secret, HTTP_FIELDS);
   const { href: url } = new URL(`index.yaml${base.search}`, base);
@@ -47,14 +48,14 @@ export function chartRemote(source: ChartSource, secret: SourceSecret | undefine
       const file = String(index.archives[0]?.content);
       const entry = known.get(key) ?? (await search({ file, label, chart: { name, version, semver } }));
       found.set(index, known.set(key, entry));
-      return archiveRemote(entry, source.digest, base, credentials);
+      return archiveRemote(entry, { ...source, trust }, base, credentials);
     },
   };
 }
 
 function archiveRemote(
   { version, digest: listed, url: given }: IndexEntry,
-  chartDigest: string | undefined,
+  { name, digest: chartDigest, trust }: ChartSource & { trust: Trust | undefined },
   base: URL,
   own: SourceCredentials,
 ): Remote {
@@ -62,7 +63,7 @@ function archiveRemote(
   const url = URL.parse(given, base.href);
   const [, repository, tag] = /^(oci:\/\/[^/]+\/[^:@]+):([^:/]+)$/.exec(given) ?? [];
   if (repository !== undefined && tag !== undefined)
-    return ociRemote({ url: repository, tag: tag.replace('+', '_'), chartDigest }, tlsSecretOf(own));
+    return ociRemote({ url: repository, tag: tag.replace('+', '_'), chartDigest }, tlsSecretOf(own), trust);
   if (url === null || !['http:', 'https:'].includes(url.protocol))
     throw new SourceError(
       `${publicUrl(base.href)} has no http, https or oci URL for version ${version}: use another one`,
@@ -71,7 +72,7 @@ function archiveRemote(
   if (isOwn && url.search === '') url.search = base.search;
   const credentials = isOwn ? own : tlsOf(own);
   return {
-    id: JSON.stringify(['chart', url.href, version, digest, credentials]),
+    id: JSON.stringify(['chart', url.href, version, digest, credentials, trust && [name, trust]]),
     label: publicUrl(url.href),
     fetch: async (options) => {
       if (options.last !== undefined && digest !== undefined) return options.last;
@@ -79,7 +80,27 @@ function archiveRemote(
         { url: url.href, digest, credentials, accept: ARCHIVE_TYPES, ifOtherDigest },
         options,
       );
-      return content === options.last ? content : { ...content, revision: `${version}@${content.revision}` };
+      if (content === options.last) return content;
+      const revision = `${version}@${content.revision}`;
+      if (trust === undefined) return { ...content, revision };
+      if (options.last?.revision === revision) return options.last;
+      const beside = new URL(url);
+      beside.pathname += '.prov';
+      const signature = await downloadSignature(
+        { url: beside.href, digest: undefined, credentials },
+        options,
+      );
+      const { verifyProvenance } = await import('../verify/openPgp.ts');
+      const verdict =
+        'flaw' in signature
+          ? signature
+          : await verifyProvenance(
+              signature,
+              { name, version, digest: content.revision },
+              trust,
+              options.signal,
+            );
+      return { ...content, revision, signer: await firstSigner(publicUrl(url.href), [verdict]) };
     },
   };
 }

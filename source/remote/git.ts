@@ -17,6 +17,7 @@ import { parseGitUrl, SHORT_COMMIT } from '../../engine/source/gitUrl.ts';
 import { appLogin } from './githubApp.ts';
 import { LIST_MODULES, submodulesIn, withUrls } from './gitModules.ts';
 import type { Submodule } from '../../engine/source/files.ts';
+import { type Trust, Untrusted } from '../verify/trust.ts';
 
 export type GitSource = NonNullable<Release['spec']['source']['git']>;
 
@@ -58,20 +59,21 @@ const MAX_CANDIDATES = 16;
 const searched = new LRUCache<string, string[]>({ max: 1_000 });
 
 /** A git repository, read by the program git. */
-export function gitRemote(source: GitSource, secret: SourceSecret | undefined): Remote {
+export function gitRemote(source: GitSource, secret: SourceSecret | undefined, trust?: Trust): Remote {
   const { url, branch, tag, semver, commit } = source;
   const credentials = credentialsOf(secret);
   const server = parseGitUrl(url);
   if (server === null) throw new SourceError('spec.source.git.url is not a valid URL: correct it');
+  const signing = trust && { trust };
   return {
-    id: JSON.stringify(['git', url, branch, tag, semver, commit, credentials]),
+    id: JSON.stringify(['git', url, branch, tag, semver, commit, credentials, trust]),
     label: url,
     fetch: async (options) => {
       const login =
         credentials.appKey === undefined ? credentials : await appLogin(server, credentials, options);
       // With a user in the URL, git would ask for a password, although the header has the login.
       const plain = { ...source, url: url.replace(/^https:\/\/[^/@]*@/, 'https://'), server };
-      return await new GitFetch(plain, login, options).run();
+      return await new GitFetch(plain, login, { ...options, signing }).run();
     },
   };
 }
@@ -84,14 +86,19 @@ interface Target {
   commit: string;
 }
 
+interface GitOptions extends FetchOptions {
+  /** A commit can never get a signature later, so one that was refused is not fetched again. */
+  signing: { trust: Trust; refused?: { commit: string; error: Untrusted } } | undefined;
+}
+
 class GitFetch {
   readonly #source: GitSource & { server: URL };
   readonly #credentials: SourceCredentials;
-  readonly #options: FetchOptions;
+  readonly #options: GitOptions;
   readonly #repository: string;
   readonly #redaction = new Redaction();
 
-  constructor(source: GitSource & { server: URL }, credentials: SourceCredentials, options: FetchOptions) {
+  constructor(source: GitSource & { server: URL }, credentials: SourceCredentials, options: GitOptions) {
     this.#source = source;
     this.#credentials = credentials;
     this.#options = options;
@@ -104,7 +111,7 @@ class GitFetch {
 
   /** Asks for the newest commit, and fetches it unless it is the one of the last time. @throws SourceError */
   async run(): Promise<RemoteContent> {
-    const { last } = this.#options;
+    const { last, signing } = this.#options;
     const { hostname, port, protocol } = this.#source.server;
     const only = authorizationOf(this.#credentials) && `${hostname}:${port || '443'}`;
     const tunnel = protocol === 'https:' ? await Tunnel.open(this.#options.networks, only) : undefined;
@@ -113,6 +120,7 @@ class GitFetch {
       const env = await this.#environment(tunnel);
       const target = await this.#target(env);
       if (last?.revision === revisionOf(target)) return last;
+      if (signing?.refused?.commit === target.commit) throw signing.refused.error;
       return await this.#fetch(target, env);
     } catch (error) {
       throw error instanceof ProgramFailed ? this.#explained(error, tunnel) : error;
@@ -216,12 +224,35 @@ class GitFetch {
     await mkdir(join(this.#repository, 'info'), { recursive: true });
     await writeFile(join(this.#repository, 'info', 'attributes'), ATTRIBUTES);
     const commit = await this.#download({ ref, commit: listed }, env);
+    const signed = await this.#verify({ ref, commit }, env);
     await this.#git(['archive', '--format=tar.gz', `--output=${file}`, commit], env);
     return {
+      ...signed,
       revision: revisionOf({ name, commit }),
       files: [],
       archives: [{ folder: '', label: url, content: file, submodules: await this.#submodules(commit, env) }],
     };
+  }
+
+  /** @throws Untrusted */
+  async #verify(
+    fetched: Pick<Target, 'ref' | 'commit'>,
+    env: Record<string, string>,
+  ): Promise<{ signer?: string }> {
+    const { signing, signal } = this.#options;
+    if (signing === undefined) return {};
+    const git = (...args: string[]): Promise<Buffer> =>
+      runProgram({ file: 'git', args, cwd: this.#repository, env, limits: LIMITS }, signal);
+    const { findGitSigner } = await import('./gitSigner.ts');
+    try {
+      return {
+        signer: await findGitSigner({ ...fetched, url: this.#source.url, git, signal }, signing.trust),
+      };
+    } catch (error) {
+      if (error instanceof Untrusted && (signing.trust.object ?? 'Commit') === 'Commit')
+        signing.refused = { commit: fetched.commit, error };
+      throw error;
+    }
   }
 
   /** @returns the commit; a branch may have moved since it was listed */

@@ -20,6 +20,8 @@ import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
 import { asManifest } from '../../engine/source/files.ts';
 import { RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
 import { publicUrl } from '../../engine/source/urlSecrets.ts';
+import { type Flaw, MAX_SIGNATURE } from '../verify/trust.ts';
+import { readFile } from 'node:fs/promises';
 
 export type HttpSource = NonNullable<Release['spec']['source']['http']>;
 
@@ -36,6 +38,24 @@ export function httpRemote({ url, digest }: HttpSource, secret: SourceSecret | u
       return content;
     },
   };
+}
+
+/** Downloads the signature beside a file. @throws SourceError */
+export async function downloadSignature(remote: RemoteFile, options: FetchOptions): Promise<Buffer | Flaw> {
+  const file = join(options.folder, 'signature');
+  const answer = await get(remote, { ...options, last: undefined, file }, MAX_SIGNATURE);
+  // A bucket answers 403 for a file that it does not have.
+  if (answer.status === 404 || answer.status === 403)
+    return { flaw: 'missing', detail: `status ${answer.status} for ${publicUrl(remote.url)}` };
+  if (answer.status !== 200) throw refused(remote, answer);
+  return answer.isCut ? { flaw: 'oversized' } : await readFile(file);
+}
+
+function refused({ url, credentials }: RemoteFile, answer: Answer): SourceError {
+  return new SourceError(
+    `${publicUrl(url)} cannot be fetched: the server answered with status ${refusalText(answer, credentials)}`,
+    { retryAfterMs: retryAfterMs(answer.headers['retry-after']) },
+  );
 }
 
 const fileIn = ({ folder }: FetchOptions): string => join(folder, 'download');
@@ -63,11 +83,7 @@ export async function download(remote: RemoteFile, options: FetchOptions): Promi
     return options.last.etagOf === placeOf(answer)
       ? options.last
       : await download(remote, { ...options, last: undefined });
-  if (status !== 200)
-    throw new SourceError(
-      `${url} cannot be fetched: the server answered with status ${refusalText(answer, remote.credentials)}`,
-      { retryAfterMs: retryAfterMs(answer.headers['retry-after']) },
-    );
+  if (status !== 200) throw refused(remote, answer);
   if (answer.isCut)
     throw new SourceError(
       `${url} is larger than ${MAX_DOWNLOAD >> 20} MiB: remove what the Release does not need`,
@@ -92,6 +108,7 @@ const placeOf = ({ url }: Answer): string => url.origin + url.pathname;
 async function get(
   { url, credentials = {}, accept }: RemoteFile,
   { last, networks, signal, file }: FetchOptions & { file: string },
+  maxBytes = MAX_DOWNLOAD,
 ): Promise<Answer> {
   const agent = new WebAgent({ networks, tls: credentials });
   const authorization = authorizationOf(credentials) ?? basicLoginOf(new URL(url));
@@ -101,7 +118,7 @@ async function get(
   try {
     return await follow(
       agent,
-      { method: 'GET', url: new URL(url), headers, signal, maxBytes: MAX_DOWNLOAD, into: file },
+      { method: 'GET', url: new URL(url), headers, signal, maxBytes, into: file },
       own,
     );
   } catch (error) {

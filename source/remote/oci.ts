@@ -12,6 +12,7 @@ import { credentialsIfAny, type SourceCredentials, type SourceSecret, TLS_FIELDS
 import { tlsRemedy } from './refusals.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { asManifest } from '../../engine/source/files.ts';
+import { firstSigner, type Trust } from '../verify/trust.ts';
 
 export type OciSource = NonNullable<Release['spec']['source']['oci']> & {
   /** `spec.source.chart.digest`: that of the artifact, or of the archive in it. Only charts have this key. */
@@ -21,7 +22,12 @@ export type OciSource = NonNullable<Release['spec']['source']['oci']> & {
 const DOCKER_CONFIG = '.dockerconfigjson';
 
 /** An artifact in an OCI registry, as `flux push artifact`, `oras push` and `helm push` write it. */
-export function ociRemote(source: OciSource, secret: SourceSecret | undefined, read = pull): Remote {
+export function ociRemote(
+  source: OciSource,
+  secret: SourceSecret | undefined,
+  trust?: Trust,
+  read = pull,
+): Remote {
   const { url, tag, semver, digest, chartDigest, insecure = false } = source;
   const access = accessOf(secret);
   return {
@@ -34,12 +40,13 @@ export function ociRemote(source: OciSource, secret: SourceSecret | undefined, r
       chartDigest,
       insecure,
       access,
+      trust,
     ]),
     label: url,
     fetch: async (options) => {
       const registry = registryOf(source, secret?.name ?? '', access, options);
       try {
-        return await read(registry, source, options);
+        return await read(registry, source, options, trust);
       } catch (error) {
         if (!(error instanceof RegistryError)) throw error;
         const remedy = error.cause instanceof NoResponse ? tlsRemedy(error.cause.message) : undefined;
@@ -55,7 +62,7 @@ export function ociRemote(source: OciSource, secret: SourceSecret | undefined, r
 
 /** An image, whose revision is `TAG@DIGEST`. Its layers are not fetched. */
 export function imageRemote(source: OciSource, secret: SourceSecret | undefined): Remote {
-  return ociRemote(source, secret, async (registry, _, { last }) => {
+  return ociRemote(source, secret, undefined, async (registry, _, { last }) => {
     const { name, digest } = await resolve(registry, source);
     const revision = `${name}@${digest}`;
     return last?.revision === revision ? last : { revision, files: [], archives: [] };
@@ -101,7 +108,12 @@ function registryOf(
   });
 }
 
-async function pull(registry: Registry, source: OciSource, options: FetchOptions): Promise<RemoteContent> {
+async function pull(
+  registry: Registry,
+  source: OciSource,
+  options: FetchOptions,
+  trust: Trust | undefined,
+): Promise<RemoteContent> {
   const { name, digest } = await resolve(registry, source);
   const revision = name === digest ? digest : `${name}@${digest}`;
   if (options.last?.revision === revision) return options.last;
@@ -124,6 +136,13 @@ async function pull(registry: Registry, source: OciSource, options: FetchOptions
     throw new SourceError(
       `${source.url} has ${Math.ceil(size / 2 ** 20)} MiB, more than the limit of ${MAX_DOWNLOAD >> 20} MiB: remove what the Release does not need`,
     );
+  const artifact = { tag: name, digest, layers: manifest.layers, content: layers.map(({ layer }) => layer) };
+  const signer =
+    trust &&
+    (await firstSigner(
+      `${revision} of ${source.url}`,
+      (await import('../verify/artifact.ts')).judgeArtifact(registry, artifact, trust, options.signal),
+    ));
   const archives = [];
   for (const [index, { layer, title }] of layers.entries()) {
     const file = join(options.folder, `layer-${index}`);
@@ -136,7 +155,7 @@ async function pull(registry: Registry, source: OciSource, options: FetchOptions
       ...(title !== undefined && { name: layers.length === 1 ? asManifest(title) : title }),
     });
   }
-  return { revision, files: [], archives };
+  return { revision, files: [], archives, ...(signer !== undefined && { signer }) };
 }
 
 async function resolve(registry: Registry, source: OciSource): Promise<{ name: string; digest: string }> {

@@ -1,9 +1,9 @@
 import { writeFile } from 'node:fs/promises';
-import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceCredentials } from './credentials.ts';
 import type { FetchOptions } from './remote.ts';
+import { accountVariables } from '../../runtime/sandbox/account.ts';
 
 const HOST = /^(?:[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?|\[[0-9a-f:]+\])$/i;
 const DEFAULT_PORT = '22';
@@ -55,21 +55,6 @@ export async function sshVariables(
     ...(await accountVariables(folder)),
     ...(password !== undefined && (await passphraseVariables(folder, password))),
   };
-}
-
-/** Ssh needs an account for its user id, and a cluster may choose any id. The image has a library that provides one. */
-async function accountVariables(folder: string): Promise<Record<string, string>> {
-  try {
-    userInfo();
-    return {};
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_SYSTEM_ERROR') throw error;
-    const accounts = await write(
-      join(folder, 'passwd'),
-      `convoy:x:${process.getuid?.() ?? 0}:0::${folder}:/bin/false`,
-    );
-    return { LD_PRELOAD: 'libnss_wrapper.so', NSS_WRAPPER_PASSWD: accounts, NSS_WRAPPER_GROUP: '/etc/group' };
-  }
 }
 
 /** Ssh only takes the passphrase of a key from a program. */

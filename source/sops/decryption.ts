@@ -27,7 +27,7 @@ export class Decryption {
     const keys = this.#keys;
     const { path } = file;
     if ((keys === undefined && mayStay) || !isEncrypted(file.content)) return file;
-    if (keys === undefined || keys.identities.length === 0)
+    if (keys === undefined || (keys.identities.length === 0 && keys.unwrap === undefined))
       throw new RenderError([withoutKey(path, keys?.whyNone)]);
     const text = manifestText(file.content);
     const known = keys.isBlind === true ? keys.blinds?.get(text) : undefined;

@@ -17,6 +17,7 @@ import type { Keys } from '../../engine/source/fetched.ts';
 import { type Metadata, Seal, type Value } from './seal.ts';
 import { isForOperator } from '../../engine/source/encrypted.ts';
 import { withQuickWords } from '../../engine/render/quickWords.ts';
+import { readEnvelope, unflattened } from './envelope.ts';
 
 /** A decrypted file, and the values that were encrypted in it. */
 export interface Opened {
@@ -43,22 +44,6 @@ interface Opening {
   keys: Keys;
   /** Is told each value that was encrypted. @returns what stands for it */
   reveal: (value: string) => string;
-}
-
-/** The metadata of dotenv and INI, which is flattened. */
-function flatMetadata(entries: readonly (readonly [string, string])[]): Metadata {
-  const flat = new Map(entries.map(([key, value]) => [key, value.replaceAll('\\n', '\n')]));
-  return {
-    age: [...flat].flatMap(([key, enc]) =>
-      /(?:^|_)age__list_\d+__map_enc$/.test(key)
-        ? [{ enc, recipient: flat.get(key.replace(/enc$/, 'recipient')) ?? '' }]
-        : [],
-    ),
-    hasGroups: entries.some(([key]) => key.startsWith('key_groups__list_1_')),
-    mac: flat.get('mac') ?? '',
-    lastModified: flat.get('lastmodified') ?? '',
-    isMacOfEncrypted: flat.get('mac_only_encrypted') === 'true',
-  };
 }
 
 const COMMENT = /ENC\[AES256_GCM,data:[\w+/=]*,iv:[\w+/=]+,tag:[\w+/=]+,type:comment\]/g;
@@ -94,7 +79,7 @@ async function openDotenv(text: string, opening: Opening): Promise<string> {
   const own = lines.flatMap(({ key, value }) =>
     key?.startsWith('sops_') === true ? [[key.slice('sops_'.length), value] as const] : [],
   );
-  const seal = await Seal.open(file, flatMetadata(own), keys);
+  const seal = await Seal.open(file, metadataOf(unflattened(own)), keys);
   const plain = lines
     .filter(({ key }) => key?.startsWith('sops_') !== true)
     .map(({ line, key, value }) => {
@@ -133,7 +118,7 @@ async function openIni(text: string, opening: Opening): Promise<string> {
   const own = lines
     .filter(({ at }) => sections[at] === 'sops')
     .map(({ key, value }) => [key, value] as const);
-  const seal = await Seal.open(file, flatMetadata(own), keys);
+  const seal = await Seal.open(file, metadataOf(unflattened(own)), keys);
   const plain = lines
     .filter(({ at }) => sections[at] !== 'sops')
     .map(({ line, start, key, value, at }) => {
@@ -196,7 +181,11 @@ async function openTree(
   const masks: TreeWalk['masks'] = [];
   // The documents that were encrypted together have one MAC.
   for (const group of Map.groupBy(sealed, (one) => one.getIn(['sops', 'mac'])).values()) {
-    const seal = await Seal.open(file, metadataOf(group[0]), keys);
+    const seal = await Seal.open(
+      file,
+      metadataOf((group[0]?.get('sops') as Node).toJSON() as Record<string, unknown>),
+      keys,
+    );
     for (const document of group) document.delete('sops');
     const data = isJson && !/\.json$/i.test(file) ? soleData(group[0]) : undefined;
     if (data !== undefined) {
@@ -269,24 +258,13 @@ function soleData(document: Document | undefined): string | undefined {
     : undefined;
 }
 
-function metadataOf(document: Document | undefined): Metadata {
-  interface Stored {
-    age?: unknown;
-    key_groups?: ({ age?: unknown } | null)[] | null;
-    [field: string]: unknown;
-  }
-  const stored = (document?.get('sops') as Node).toJSON() as Stored;
-  const { age } = stored.key_groups?.length === 1 ? (stored.key_groups[0] ?? {}) : stored;
+function metadataOf(section: Record<string, unknown>): Metadata {
   const text = (value: unknown): string => (typeof value === 'string' ? value : '');
   return {
-    age: (Array.isArray(age) ? (age as (Stored | null)[]) : []).map((one) => ({
-      recipient: text(one?.['recipient']),
-      enc: text(one?.['enc']),
-    })),
-    hasGroups: Array.isArray(stored.key_groups) && stored.key_groups.length > 1,
-    mac: text(stored['mac']),
-    lastModified: text(stored['lastmodified']),
-    isMacOfEncrypted: stored['mac_only_encrypted'] === true,
+    envelope: readEnvelope(section),
+    mac: text(section['mac']),
+    lastModified: text(section['lastmodified']),
+    isMacOfEncrypted: section['mac_only_encrypted'] === true || section['mac_only_encrypted'] === 'true',
   };
 }
 

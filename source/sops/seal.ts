@@ -1,14 +1,11 @@
 import { createDecipheriv, createHash } from 'node:crypto';
-import { Decrypter, armor } from 'age-encryption';
 import { problem, type RenderError } from '../../engine/objects/errors.ts';
-import type { Keys } from '../../engine/source/fetched.ts';
+import type { Keys, Envelope } from '../../engine/source/fetched.ts';
+import { openDataKey } from './dataKey.ts';
 
 /** What SOPS stores beside the values of a file. */
 export interface Metadata {
-  /** The data key, encrypted for each recipient of age. */
-  age: { recipient: string; enc: string }[];
-  /** Each group of keys has only a share of the data key. */
-  hasGroups: boolean;
+  envelope: Envelope;
   mac: string;
   lastModified: string;
   isMacOfEncrypted: boolean;
@@ -17,10 +14,7 @@ export interface Metadata {
 export type Value = string | number | bigint | boolean;
 
 const ENCRYPTED = /^ENC\[AES256_GCM,data:([^,]*),iv:([^,]+),tag:([^,]+),type:(\w+)\]$/;
-/** Each is tried with each key. */
-const MAX_RECIPIENTS = 64;
-
-/** Opens the values of one file in their order, and verifies the MAC over them. The keys are handled by the library of age. */
+/** Opens the values of one file in their order, and verifies the MAC over them. */
 export class Seal {
   readonly #key: Uint8Array;
   readonly #metadata: Metadata;
@@ -36,46 +30,13 @@ export class Seal {
     if (metadata.isMacOfEncrypted) this.#hash.update(createHash('sha256').update('sops').digest());
   }
 
-  /** @param from where the identities are from, for the message @throws RenderError */
-  static async open(
-    file: string,
-    metadata: Metadata,
-    { identities, from, ignoresMac = false }: Keys,
-  ): Promise<Seal> {
-    if (metadata.hasGroups)
-      throw problem(
-        file,
-        'it is encrypted with SOPS for several groups of keys, which Convoy does not support',
-        'list the keys in one group in .sops.yaml, and run `sops updatekeys FILE`',
-      );
-    const decrypter = new Decrypter();
-    try {
-      for (const identity of identities) decrypter.addIdentity(identity);
-    } catch {
-      // The error of the library quotes the key.
-      throw problem(
-        file,
-        `it is encrypted with SOPS, and ${from} has an invalid age key`,
-        'use the output of age-keygen',
-      );
-    }
-    for (const { enc } of metadata.age.slice(0, MAX_RECIPIENTS)) {
-      const key = await Promise.resolve(enc)
-        .then((text) => decrypter.decrypt(armor.decode(text)))
-        .catch(() => undefined);
-      if (key?.length === 32) return new Seal(key, metadata, file, ignoresMac);
-    }
-    if (metadata.age.every(({ recipient }) => recipient.startsWith('ssh-')))
-      throw problem(
-        file,
-        'it is encrypted with SOPS, but not for an age key',
-        'add a key: sops rotate -i --add-age RECIPIENT FILE',
-      );
-    const recipients = metadata.age.slice(0, 3).map(({ recipient }) => recipient.slice(0, 80));
-    throw problem(
+  /** @throws RenderError, SourceError */
+  static async open(file: string, metadata: Metadata, keys: Keys): Promise<Seal> {
+    return new Seal(
+      await openDataKey(file, metadata.envelope, keys),
+      metadata,
       file,
-      `it is encrypted with SOPS for ${recipients.join(', ')}, and no key of ${from} opens it`,
-      'add the key of one of them',
+      keys.ignoresMac === true,
     );
   }
 

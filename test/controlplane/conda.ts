@@ -104,6 +104,20 @@ export async function giteaProgram(say: Say): Promise<string> {
   return join(folder, 'gitea');
 }
 
+const JUDGES = {
+  cosign2: 'cosign=2.6.0',
+  cosign3: 'cosign=3.0.4',
+  sops: 'go-sops=3.13.1',
+  vault: 'vault=2.0.1',
+};
+
+/** A program that judges signatures or decryption. @throws Error if it cannot be installed */
+export async function judgingProgram(name: keyof typeof JUDGES): Promise<string> {
+  const folder = await condaPrograms(console.error, process.env, { [JUDGES[name]]: [] });
+  if (folder === undefined) throw new Error(`${JUDGES[name]} comes from conda-forge: install micromamba`);
+  return join(folder, name.replace(/\d$/, ''));
+}
+
 /** Returns the folder with the programs from conda-forge, or says why there is none. */
 async function condaPrograms(
   say: Say,

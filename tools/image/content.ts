@@ -43,8 +43,14 @@ export async function writeContent(
   say: Say,
 ): Promise<void> {
   const { debian, programs } = await writeBase([system, runtime], architecture, say);
+  // It takes minutes to compile, so the base for the demo and the short tests lacks it.
+  const sops = join(await ensurePrograms('sops', say, architecture), 'sops');
+  await cp(sops, join(runtime, 'usr/bin/sops'));
   const folder = await buildImage(join(convoy, CONTAINER_CONFIG.WorkingDir));
-  await writeFile(join(folder, 'sbom.spdx.json'), await softwareBill(debian, programs, architecture));
+  await writeFile(
+    join(folder, 'sbom.spdx.json'),
+    await softwareBill(debian, [...programs, sops], architecture),
+  );
 }
 
 /** Writes what the bundles of Convoy run on. Both layers can have the same folder. */
@@ -57,7 +63,7 @@ export async function writeBase(
   const node = await imageNode(ROOT, architecture);
   const tools = await ensurePrograms('render', say, architecture);
   const programs = (await readdir(tools)).map((name) => join(tools, name));
-  say('copying git, ssh, certificates and time zones from packages of Debian …');
+  say('copying git, ssh, gpgv, certificates and time zones from packages of Debian …');
   const debian = await copyDebian(system, architecture, [node]);
   for (const [path, text] of Object.entries(ACCOUNTS)) await writeFile(join(system, path), text);
   for (const program of [node, ...programs]) await cp(program, join(runtime, 'usr/bin', basename(program)));

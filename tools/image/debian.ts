@@ -24,6 +24,7 @@ const PACKAGES = [
   'ca-certificates',
   'dash',
   'git',
+  'gpgv',
   'libatomic1',
   'libnss-wrapper',
   'libstdc++6',

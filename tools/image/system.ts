@@ -8,7 +8,9 @@ import { PackageFiles, type Unpacked } from './packageFiles.ts';
 const PROGRAMS = [
   'usr/bin/dash',
   'usr/bin/git',
+  'usr/bin/gpgv',
   'usr/bin/ssh',
+  'usr/bin/ssh-keygen',
   'usr/bin/tini',
   'usr/lib/git-core/git-remote-http',
 ];

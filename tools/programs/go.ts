@@ -12,6 +12,8 @@ const MODULES = {
   registry: ['github.com/google/go-containerregistry/cmd/registry'],
   /** The programs that render charts and kustomizations. */
   render: ['helm.sh/helm/v4/cmd/helm', './helm-loop', 'sigs.k8s.io/kustomize/kustomize/v5'],
+  /** Opens the keys of SOPS files that are not for age. Only the image has it. */
+  sops: ['github.com/getsops/sops/v3/cmd/sops'],
   /** Signs programs for macOS. */
   signer: ['github.com/anchore/quill/cmd/quill'],
 } as const;

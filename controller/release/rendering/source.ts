@@ -51,6 +51,6 @@ export function stepsFor({ services, signal }: ReleaseRun, release: Release): Om
     typeIn: (source) => renderer.survey(release, source, { type: release.spec.content?.path ?? '.' }, signal),
     missingIn: (source) => renderer.missingIn(release, source, signal),
     missingBases: (source, bases) => renderer.missingBases(release, { source, bases }, signal),
-    keys: () => fetchKeys(services.sourceReader, release),
+    keys: () => fetchKeys(services.sourceReader, release, services.remoteSources.networks),
   };
 }

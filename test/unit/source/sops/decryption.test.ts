@@ -11,6 +11,13 @@ import type { Keys } from '../../../../engine/source/fetched.ts';
 import { ownKeys } from '../../../../client/render/ownKeys.ts';
 import { Decryption, withDecryption } from '../../../../source/sops/decryption.ts';
 import { identitiesIn } from '../../../../source/sops/keys.ts';
+import type { Envelope } from '../../../../engine/source/fetched.ts';
+
+const countGroups = ({ groups, threshold }: Envelope) =>
+  Promise.resolve({
+    what: `it is encrypted with SOPS for ${threshold} of ${groups.length} groups`,
+    remedy: '',
+  });
 
 const FIXTURES = join(import.meta.dirname, '../../../fixtures/sops');
 const MARKER = 'plain-7f3a';
@@ -185,8 +192,8 @@ describe('Decryption fails', () => {
       keysOf(OTHER),
       /not for an age key/,
     ],
-    ['groups of keys in YAML', read('groups.yaml'), KEYS, /several groups of keys.*sops updatekeys/],
-    ['groups of keys in dotenv', read('groups.env'), KEYS, /several groups of keys.*sops updatekeys/],
+    ['groups of keys in YAML', read('groups.yaml'), { ...KEYS, unwrap: countGroups }, /2 of 2 groups/],
+    ['groups of keys in dotenv', read('groups.env'), { ...KEYS, unwrap: countGroups }, /2 of 2 groups/],
     ['invalid YAML', `a: [\n${secret}`, KEYS, /not valid YAML or JSON: restore it/],
     ['invalid JSON', read('secret.json').slice(0, -10), KEYS, /not valid YAML or JSON: restore it/],
   ])('for %s', async (_, content, keys, expected) => {

@@ -1,0 +1,157 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { FLUX_LAYER, pushArtifact } from '../../../sources/artifact.ts';
+import { useRegistry } from '../../../sources/registryServer.ts';
+import { Repository } from '../../../sources/repository.ts';
+import { serveRepository } from '../../../sources/servedRepository.ts';
+import { cosignKey, sshKey } from '../../../sources/signing.ts';
+import { testFolder } from '../../../sources/standIn.ts';
+import { tarGzOf } from '../../../support/archive.ts';
+import { CANARY } from '../../../support/canary.ts';
+import { readyMessage } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
+import { NAME, useReleases } from '../fixture.ts';
+import { API_VERSION } from '../../../../api/group.ts';
+
+const releases = useReleases(['--allow-loopback-sources']);
+const convoy = useConvoy(releases.cluster);
+const registry = useRegistry();
+
+const verify = { secretRef: { name: 'signers' } };
+const web = (version: string) =>
+  JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'web' }, data: { version } });
+const running = async () => (await releases.find('configmaps/web'))?.['data'];
+const refusedWith = (text: string) => releases.until((release) => readyMessage(release).includes(text));
+const ask = (...args: string[]) => convoy([...args, NAME, '-n', releases.namespace]);
+const trust = (stringData: object) =>
+  releases.cluster.api.must('PATCH', `/api/v1/namespaces/${releases.namespace}/secrets/signers`, {
+    stringData,
+  });
+
+async function signing(files: Record<string, string>) {
+  const [repository, key] = [await Repository.create(), await sshKey(await testFolder())];
+  const signed = (...args: string[]) => repository.git(...key.options, ...args);
+  const commit = async (changes: Record<string, string>) => {
+    await repository.commit(changes);
+    await signed('commit', '--amend', '--no-edit', '-S');
+  };
+  await commit(files);
+  await releases.createSecret('signers', key.entries);
+  return { repository, key, signed, commit, ...(await serveRepository(releases, repository)) };
+}
+
+test('Only signed commits are applied, a changed Secret counts at once, and a stored render needs no signature', async () => {
+  const { repository, key, commit, git } = await signing({ 'web.json': web('1') });
+  await releases.create({ source: { git } });
+  await releases.ready('Applied');
+  await trust({ 'ci.sshpub': CANARY });
+  await releases.patch({ spec: { source: { git: { verify } } } });
+  await refusedWith('ci.sshpub in Secret signers (from verify) cannot be read');
+  await commit({ 'web.json': web('2') });
+  await trust(key.entries);
+  await releases.ready('Applied');
+  expect((await ask('release', 'status')).stdout).toContain('signed by ci.sshpub, SSH key SHA256:');
+  expect((await ask('release', 'history')).stdout).toMatch(/SIGNER.*\n2 .* ci.sshpub /);
+
+  await repository.commit({ 'web.json': web('3') });
+  for (const command of [
+    ['release', 'sync', '--wait'],
+    ['release', 'diff'],
+    ['apply', '--branch=main'],
+  ])
+    expect((await ask(...command)).stderr.replaceAll(/\s+/g, ' ')).toContain('it has no signature');
+  await releases.ready('SourceFailed');
+  expect(await running()).toEqual({ version: '2' });
+
+  await releases.patch({ spec: { pin: { history: 1 } } });
+  await expect.poll(running).toEqual({ version: '1' });
+});
+
+test('A remote base of a signed source needs a commit or a signature', LONG_ONLY, async () => {
+  const { repository, commit, git, server } = await signing({
+    'base/web.json': web('1'),
+    'base/kustomization.yaml': 'resources: [web.json]',
+  });
+  const first = await repository.git('rev-parse', 'HEAD');
+  const baseAt = (ref: string) =>
+    commit({ 'app/kustomization.yaml': `resources: ["${server.url}/shop.git//base?ref=${ref}"]` });
+  const entry = { url: server.url, secretRef: git.secretRef };
+  await baseAt('main');
+  await releases.create({
+    source: { git: { ...git, verify } },
+    content: { path: 'app', type: 'kustomize', remotes: [entry] },
+  });
+  await refusedWith('the signature of the source does not cover it');
+  await releases.patch({ spec: { content: { remotes: [{ ...entry, verify }] } } });
+  await releases.ready('Applied');
+  await baseAt(first);
+  await releases.patch({ spec: { content: { remotes: [entry] } } });
+  expect((await ask('release', 'sync', '--wait')).stdout).toContain('is synced');
+});
+
+test('The Releases of a set verify the tag of the commit that they are pinned to', LONG_ONLY, async () => {
+  const { git, signed } = await signing({ 'web.json': web('1') });
+  await signed('tag', '-s', 'v1.0.0', '-m', 'one');
+  const template = {
+    metadata: { name: NAME },
+    spec: { source: { git: { ...git, semver: '*', verify: { ...verify, object: 'Tag' } } } },
+  };
+  await releases.cluster.api.must(
+    'POST',
+    `/apis/${API_VERSION}/namespaces/${releases.namespace}/releasesets`,
+    {
+      ...{ apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'all' } },
+      spec: { generators: [{ as: 'one', list: [{ name: 'a' }] }], template },
+    },
+  );
+  const { spec, status } = await releases.ready('Applied');
+  expect(spec.source.git?.commit).toBe(await signed('rev-parse', 'HEAD'));
+  expect(status?.source?.signer).toContain('ci.sshpub');
+});
+
+test('An artifact is applied once its signature follows', LONG_ONLY, async () => {
+  const key = await cosignKey(await testFolder(), 'cosign3');
+  await releases.createSecret('signers', key.entries);
+  const content = tarGzOf([{ path: 'web.json', content: web('1') }]);
+  const digest = await pushArtifact(`oci://${registry().host}/shop`, '1.0.0', [
+    { mediaType: FLUX_LAYER, content },
+  ]);
+  await releases.create({
+    source: { oci: { url: `oci://${registry().host}/shop`, semver: '*', insecure: true, verify } },
+  });
+  await refusedWith('it has no signature');
+  expect(await running()).toBeUndefined();
+  await key.sign(`${registry().host}/shop@${digest}`);
+  expect((await releases.ready('Applied')).status?.history?.[0]?.signer).toBe('ci.pub, cosign key');
+});
+
+test(
+  'The policy of the guide rejects a source without verify, but not the suspension of an older Release',
+  LONG_ONLY,
+  async () => {
+    const { cluster, namespace } = releases;
+    const file = `${import.meta.dirname}/../../../../manifests/examples/require-signatures.yaml`;
+    const { git } = await signing({ 'web.json': web('1') });
+    await releases.create({ source: { git } });
+    await cluster.kubectl('apply', '-f', file);
+    onTestFinished(async () => void (await cluster.kubectl('delete', '-f', file)));
+    await cluster.kubectl('label', 'namespace', namespace, 'signatures=required');
+    const patch = (spec: object) =>
+      cluster
+        .kubectl(
+          'patch',
+          'release',
+          NAME,
+          '-n',
+          namespace,
+          '--dry-run=server',
+          '--type=merge',
+          '-p',
+          JSON.stringify({ spec }),
+        )
+        .catch(String);
+    await expect.poll(() => patch({ source: { git: { branch: 'other' } } })).toContain('with verify');
+    for (const spec of [{ suspend: true }, { source: { git: { verify } } }])
+      expect(await patch(spec)).toContain('patched');
+  },
+);
