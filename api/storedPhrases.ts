@@ -14,3 +14,6 @@ export const EXCEPT_FOR = ', except for ';
 export function objectInState(key: ObjectKey, state: string): string {
   return `${describe(key)} (${state}`;
 }
+
+/** In the condition Ready of a Release whose deletion waits for a user, after a delete hook has failed. */
+export const TO_RUN_AGAIN = 'to run it again';

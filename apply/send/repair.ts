@@ -29,6 +29,7 @@ export async function applyOrRepair(
   options: SendOptions,
 ): Promise<Sent> {
   try {
+    // The normal apply. Nearly every object ends here.
     return await applyEmptying(cluster, sendable, options);
   } catch (error) {
     const sent =

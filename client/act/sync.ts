@@ -17,6 +17,7 @@ import type { Session } from '../session/session.ts';
 import { releaseCondition, isFailure, readinessOf } from '../state/readiness.ts';
 import { rejectDeleted } from './release.ts';
 import { endedAs, supersededBy } from '../../api/syncResult.ts';
+import { TO_RUN_AGAIN } from '../../api/storedPhrases.ts';
 
 /** A sync request that the controller has not handled yet. */
 export interface Asked {
@@ -102,7 +103,7 @@ export class SyncFollower {
     const { hookSync, hooks } = release.status ?? {};
     if (release.metadata.deletionTimestamp !== undefined && hookSync?.request === this.#id)
       // The hooks are stored before the condition that says why one has failed.
-      return hasFailedDeleteHook(hooks) && readinessOf(release).message.includes('to run it again')
+      return hasFailedDeleteHook(hooks) && readinessOf(release).message.includes(TO_RUN_AGAIN)
         ? { phase: 'failed', why: readinessOf(release).message }
         : { phase: 'running' };
     const taken = this.#findHandled(release);

@@ -9,6 +9,7 @@ import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import type { Obstacle } from '../waves/deleter.ts';
 import { failureText, HookRunner } from './hookRunner.ts';
+import { TO_RUN_AGAIN } from '../../api/storedPhrases.ts';
 
 /** Whether the hooks in the status are those of the deletion. */
 export function hasDeleteHooks({ status }: Release): boolean {
@@ -85,7 +86,7 @@ async function runPhase(
     return { message, resume: 'event', dueAt };
   }
   const { name, namespace = '' } = release.metadata;
-  const again = `to run it again: kubectl convoy release sync ${name} -n ${namespace}`;
+  const again = `${TO_RUN_AGAIN}: kubectl convoy release sync ${name} -n ${namespace}`;
   return { message: [failureText(due.status), again, without(release)].join('\n'), resume: 'event' };
 }
 

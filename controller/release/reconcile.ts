@@ -40,7 +40,7 @@ import { takeOver } from './start/takeOver.ts';
  *    waves are applied, objects that the render no longer has are pruned, and the postSync hooks run.
  * 5. The rollout is decided again by the health of the applied objects. If it has failed, the last healthy render is applied in one step.
  * 6. If the render is not applied, the status still says which objects of other Releases it wants, and how healthy the running one is.
- *    With `failurePolicy.stranded`, that one is still rolled back at its own deadline.
+ *    With `failurePolicy.stranded`, the running render is still rolled back at its own deadline.
  *
  * Each step returns what it has found, and the status follows from that alone (engine/status). A step that cannot continue throws or
  * returns a Halt: it has the reason for the status, and says what continues the Release. That is an event that is watched for, a retry

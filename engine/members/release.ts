@@ -55,7 +55,7 @@ export function readRelease(
     isEmpty: pods === 'None',
     pods: pods === 'None' ? undefined : pods,
     // The reconcile of a Release replaces the stuck pods of a StatefulSet itself.
-    isStuck: false,
+    isStuck: false, // If the render does not contain its version, the Fleet tells versions apart by this short digest.
     unnamedIn: isUnnamed ? status.lastSuccessful?.renderRef.slice('sha256:'.length).slice(0, 16) : undefined,
     detail: firstLineOf(ready?.status === 'True' ? (message ?? ready.message) : ready?.message),
   };
@@ -131,7 +131,10 @@ const NOT_TRIED: ReadonlySet<string> = new Set([
   'AccessDenied',
 ]);
 
-/** Why the present generation has failed: before it was tried, while it was applied, or by its health afterwards. */
+/**
+ * Why the present generation has failed: before it was tried, while it was applied, or by its health afterwards.
+ * `mayPass` marks a failure that often goes away without a change.
+ */
 function readFailure(release: Release): Failure | undefined {
   const { metadata, status = {} } = release;
   const [ready, applied] = (['Ready', 'Applied'] as const)

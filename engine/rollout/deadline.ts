@@ -1,4 +1,5 @@
-// The deadline of a rollout counts only time in which the version could have become healthy.
+// If something other than its version has delayed a rollout, the rollout gets its whole deadline again.
+// The time of a paused workload is different: decide.ts subtracts it.
 import type { WaveProgress } from '../../api/release.ts';
 import { beginApply } from './decide.ts';
 import type { Rollout } from './rollout.ts';
@@ -46,7 +47,8 @@ const HOLDS: ReadonlySet<string | undefined> = new Set([
  * - Its first object is about to be sent.
  * - A hold has ended, such as a suspension, and no object is unhealthy.
  * - The API server accepts objects that it has rejected until now.
- * - A wave begins after the deadline. Then no controller has run, or nothing was unhealthy, or the rollout would have failed.
+ * - A wave begins after the deadline. An unhealthy object would have failed the rollout by then, so the delay had another cause,
+ *   such as a controller that was down.
  */
 export function restartDeadline(
   rollout: Rollout | undefined,

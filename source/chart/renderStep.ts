@@ -66,7 +66,7 @@ async function renderNotes(chart: Chart, step: TemplateStep, signal: AbortSignal
 
 async function renderNewInput(loaded: Loaded, step: TemplateStep, signal: AbortSignal): Promise<Templated> {
   const { chart, written, recorded } = loaded;
-  // 1. Run helm.
+  // 1. Run helm. Its output is steady if it has neither random values nor the time.
   const first = await template(chart, step, signal);
   if ('question' in first) return first;
   const isSteady = step.install === undefined && (await isRepeatable(chart, step, { ...first, signal }));
@@ -148,7 +148,12 @@ async function renderStoredInput(
 /** Hooks and Jobs. */
 const RUNS_ONCE = /helm\.sh\/hook["']?:(?! *["']?test)|kind["']?: *["']?Job/;
 
-/** Answers the question of a Release without a record of its installation: which objects to look for, their revision, or whether this output runs. */
+/**
+ * If a Release has lost its status, its caller finds out from the live objects whether the chart is installed. It asks one of three questions:
+ * - `lists`: which objects would an installation have?
+ * - `install`: are the live objects those of an install, or of an upgrade?
+ * - `keeps.compares`: would this output leave all live objects as they are?
+ */
 async function surveyInstallation(
   { lists, install, keeps, running = [] }: TemplateStep,
   chart: Chart,

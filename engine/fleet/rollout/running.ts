@@ -9,7 +9,7 @@ import { paused, reasonToPause } from './pause.ts';
 import type { Situation, Write } from '../state/situation.ts';
 import { scheduleBroken } from '../evidence/schedule.ts';
 import { isRetry, isUnreached } from '../state/write.ts';
-import { windowOf } from '../state/holds.ts';
+import { closedWindow } from '../state/holds.ts';
 import { endAdopted, expedite, STEPS } from './steps.ts';
 import type { Step } from './wave.ts';
 import type { Update } from '../members/updates.ts';
@@ -30,7 +30,7 @@ export function continueRollout(situation: Situation, rollout: FleetRollout): Co
   // 1. Observe the members, and judge them at the gate.
   const look = lookAt(situation, rollout);
   const { verdicts } = look.gate;
-  // A new controller first waits for the reports of pods. In a crash loop, it would otherwise only ever store that they are missing.
+  // A new controller first waits for the reports of pods. Otherwise, a controller that keeps restarting would store nothing but "no reports".
   if (rollout.status?.state === 'Running' && isStarting(look))
     return { writes: [], unstoredMs: situation.unstoredMs, verdicts };
 
@@ -41,14 +41,19 @@ export function continueRollout(situation: Situation, rollout: FleetRollout): Co
   const status = statusAfter(look, change, updates);
 
   // 4. Store it, now or with a later tick.
-  const writes = mayStoreLater(look, status) ? [] : writesFor(look, status, updates);
+  const writes = mayStoreLater(look, status) ? [] : writesFor(look, status, updates); // The rollout's clock is stored only with other writes. Until then, the time that has passed on it is kept in memory.
   const isClockStopped = change.clock === undefined;
   const unstoredMs = isClockStopped ? situation.unstoredMs : sinceMs(look.clock, rollout.status?.clock?.now);
-  return { writes, verdicts, isFinal: isFinal(look, status), unstoredMs: writes.length > 0 ? 0 : unstoredMs };
+  return {
+    writes,
+    verdicts,
+    isFinal: isIrreversible(look, status),
+    unstoredMs: writes.length > 0 ? 0 : unstoredMs,
+  };
 }
 
 /** Whether the rollout completes, or a version that is new to the Fleet ends or begins a wave. */
-function isFinal(
+function isIrreversible(
   { rollout, status: before }: Look,
   { state, mode, wave, step }: FleetRolloutStatus,
 ): boolean {
@@ -63,7 +68,7 @@ function takeStep(look: Look): Step {
   if (status.state === 'Paused') return { updates: cancelUnsent(gate.updates, rollout), status: {} };
   const { updates = gate.updates, status: change } = endAdopted(look) ?? nextStep(look);
   return {
-    updates: windowOf(look.situation, rollout) === undefined ? updates : cancelUnsent(updates, rollout),
+    updates: closedWindow(look.situation, rollout) === undefined ? updates : cancelUnsent(updates, rollout),
     status: withEndOfWait(look, { clock, ...change }),
   };
 }
@@ -81,7 +86,10 @@ function nextStep(look: Look): Step {
   return isOnItsWayBack ? { ...step, updates: scheduleBroken(step.updates ?? gate.updates, schedule) } : step;
 }
 
-/** An update is recorded before its member is written. This takes back the records whose members are not written yet. */
+/**
+ * Updating a member takes two ticks: the first records it as scheduled, and the second writes the member.
+ * If the rollout stops between them, this sets the record back, so that the member is not written.
+ */
 function cancelUnsent(updates: readonly Update[], rollout: FleetRollout): Update[] {
   return updates.map((update) => {
     const { record, member } = update;

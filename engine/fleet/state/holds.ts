@@ -11,7 +11,9 @@ import { wantedWaveOf } from '../members/waves.ts';
 /** What keeps the members of a wave from being scheduled. */
 export function holdOf(situation: Situation, rollout: FleetRollout, wave: number): Hold | undefined {
   return (
-    requirementOf(situation, rollout) ?? approvalOf(situation, rollout, wave) ?? windowOf(situation, rollout)
+    requirementOf(situation, rollout) ??
+    approvalOf(situation, rollout, wave) ??
+    closedWindow(situation, rollout)
   );
 }
 
@@ -50,7 +52,7 @@ function approvalOf(situation: Situation, rollout: FleetRollout, wave: number): 
   return { for: 'Approval', message: `wave ${first} needs an approval: ${command}` };
 }
 
-export function windowOf({ fleet, now, ofSet }: Situation, { status }: FleetRollout): Hold | undefined {
+export function closedWindow({ fleet, now, ofSet }: Situation, { status }: FleetRollout): Hold | undefined {
   if (ofSet?.waitsFor !== undefined) return { for: 'Window', message: ofSet.waitsFor };
   const closure = status?.bypassesWindows === true ? undefined : closureAt(fleet.spec.windows, now.getTime());
   if (closure === undefined) return undefined;

@@ -1,6 +1,6 @@
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
-import { windowOf } from './holds.ts';
+import { closedWindow } from './holds.ts';
 import { isNew, type Member } from '../members/member.ts';
 import type { Memory, Remembered } from '../evidence/memory.ts';
 import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
@@ -20,7 +20,7 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
   const { members, upMs, updateOf, now } = situation;
   const rollout = currentRollout(situation);
   const open =
-    rollout && isActive(rollout) && windowOf(situation, rollout) === undefined ? rollout : undefined;
+    rollout && isActive(rollout) && closedWindow(situation, rollout) === undefined ? rollout : undefined;
   const learned = new Map<string, Remembered>();
   const writes: Write[] = [];
   for (const member of members) {

@@ -19,8 +19,8 @@ function resourceFor({ apiVersion, kind }: KubeObject): typeof CONFIG_MAPS {
   return { ...CONFIG_MAPS, group, version, kind, plural: `${kind.toLowerCase().replace(/y$/, 'ie')}s` };
 }
 
-export function write(client: KubeClient, object: KubeObject): Promise<KubeObject> {
-  return client.apply(resourceFor(object), object, { fieldManager: 'bench', force: true });
+export async function write(client: KubeClient, object: KubeObject): Promise<KubeObject> {
+  return (await client.apply(resourceFor(object), object, { fieldManager: 'bench', force: true })).object;
 }
 
 /** @param objects of one kind */
