@@ -35,7 +35,10 @@ export function withStableNames(
       return hashed;
     }
     stable.add(name);
-    maker.stableNames = [...new Set([...(maker.stableNames ?? []), name])];
+    if (maker.stableNames?.includes(name) === true) return name;
+    maker.stableNames = [...(maker.stableNames ?? []), name];
+    const why = `it applies ${name} without the hash of its generator, because another Release reads it`;
+    parent?.findings.push({ field: 'its content', fate: 'note', why });
     return name;
   };
   for (const reference of [...(content.helm?.valuesFrom ?? []), ...(content.variablesFrom ?? [])]) {

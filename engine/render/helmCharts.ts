@@ -24,6 +24,8 @@ export interface ChartEntry {
   apiVersions: string[];
 }
 
+export const CHART_GENERATOR = 'HelmChartInflationGenerator';
+
 const FIELDS: ReadonlySet<string> = new Set(
   [
     ...[
@@ -45,6 +47,7 @@ const FIELDS: ReadonlySet<string> = new Set(
       'includeCRDs',
       'skipHooks',
       'skipTests',
+      'chartHome',
       'debug',
     ],
   ].map(folded),
@@ -92,7 +95,7 @@ function readEntry(entry: Values, home: string, where: string): ChartEntry {
     valuesMerge,
     version: version ?? (flag('devel') ? '>=0.0.0-0' : undefined),
     folder: posix.join(
-      home,
+      text('charthome') ?? home,
       repo === undefined || version === undefined ? '.' : `${name}-${version}`,
       name,
       '.',
@@ -137,4 +140,14 @@ function overlaid(weak: Values, strong: Values): Values {
     return [[key, isMap(above) ? overlaid(isMap(below) ? below : {}, above) : value]];
   });
   return Object.fromEntries(fields);
+}
+
+/** The entry of `helmCharts` that does the same as this plugin; undefined for other plugins. A plugin inherits nothing from its kustomization. */
+export function entryForGenerator(plugin: unknown): Values | undefined {
+  if (!isMap(plugin) || plugin['apiVersion'] !== 'builtin' || plugin['kind'] !== CHART_GENERATOR)
+    return undefined;
+  const fields = Object.entries(plugin).flatMap(([field, value]): [string, unknown][] =>
+    FIELDS.has(folded(field)) ? [[folded(field), value]] : [],
+  );
+  return { namespace: 'default', charthome: 'charts', ...Object.fromEntries(fields) };
 }

@@ -14,6 +14,7 @@ import { isMap } from '../../engine/objects/value.ts';
 import type { Invocation } from '../cli/command.ts';
 import type { Checkouts } from './checkouts.ts';
 import { inContent } from './content.ts';
+import { progressOn } from './progress.ts';
 import { NOTHING_SEEN, type Rehearsal, rehearse, type Setting } from './rehearse.ts';
 import { rehearseSet } from './rehearseSet.ts';
 
@@ -21,7 +22,6 @@ const AT_ONCE = 4;
 /** Of applications in applications. What is beyond these limits is reported as not imported. */
 const MAX_DEPTH = 8;
 const MAX_CHILDREN = 5000;
-const PROGRESS_MS = 3000;
 
 type Io = Invocation['io'];
 
@@ -36,9 +36,11 @@ export async function importChecked(
   for (let depth = 0, input = around.all; ; depth++) {
     const all = importAll({ ...around, all: input });
     const clusters = clustersAmong(all);
-    const check = async (one: Imported, index: number): Promise<[Imported, Rehearsal]> => {
+    let begun = 0;
+    const check = async (one: Imported): Promise<[Imported, Rehearsal]> => {
+      begun++;
       const id = JSON.stringify([one.from.file, one.release ?? one.made]);
-      const onRelease = (): void => report(`rendering application ${index + 1} of ${all.length}`);
+      const onRelease = (): void => report(`rendering application ${begun} of ${all.length}`);
       return [
         one,
         await known.getOrInsertComputed(id, () => rehearseAny(one, { ...setting, clusters, onRelease })),
@@ -100,15 +102,6 @@ function reportRepeated(seen: ReadonlyMap<Imported, Rehearsal>): void {
           ),
         );
     }
-}
-
-function progressOn({ stderr }: Io): (line: string) => void {
-  let lastMs = performance.now();
-  return (line) => {
-    if (performance.now() - lastMs < PROGRESS_MS) return;
-    lastMs = performance.now();
-    stderr.write(`${line}\n`);
-  };
 }
 
 /** @returns the same object if the webhook accepts the Release */

@@ -39,9 +39,11 @@ export class Checkouts {
     const isIn = (folder: string): boolean => wanted !== undefined && remotesOf(folder).includes(wanted);
     const inner = safePath(path);
     if (inner === undefined) return undefined;
-    // The root alone would be any folder.
-    const root =
-      inner === '' ? folders.find(isIn) : folders.find((folder) => isA('folder', join(folder, inner)));
+    const hasPath = (folder: string): boolean => isA('folder', join(folder, inner));
+    const clones = folders.filter(isIn);
+    // Without a clone of the repository, only the path tells where it starts.
+    if (clones.length > 0 || inner === '') return clones.find(hasPath);
+    const root = folders.find(hasPath);
     if (root === undefined || wanted === undefined) return root;
     const remotes = [root, ...foldersAbove(root)].flatMap(remotesOf);
     // If no Application has the address of the checkout, that is a fork or a mirror.

@@ -111,20 +111,17 @@ const NEEDS: Readonly<
     const sealed = files.filter(
       (file) => file.field !== 'configmapgenerator' && file.field !== '' && isEncrypted(file.content),
     );
-    const locked = sealed.find(
-      (file) => content.decryption === undefined || !textOf(file).includes('AGE ENCRYPTED'),
-    );
-    const remedy =
-      content.decryption === undefined
-        ? ': set content.decryption'
-        : ', but not for an age key: add one with sops rotate --add-age';
+    const locked = content.decryption === undefined ? sealed[0] : undefined;
     const problems = problemsOf(stage).filter((text) => !text.includes('spec.content.remotes'));
     const manifests = files.filter(({ field }) => !field.endsWith('generator'));
     return {
       findings: keptUnlikeFlux(release, [...stage.kustomizations, ...manifests].map(textOf)),
       files: files.filter(({ field }) => field === 'resources'),
       remotes: stage.missing.map(entryUrlFor),
-      problems: [...problems, ...(locked ? [`${locked.label} is encrypted with SOPS${remedy}`] : [])],
+      problems: [
+        ...problems,
+        ...(locked ? [`${locked.label} is encrypted with SOPS: set content.decryption`] : []),
+      ],
     };
   },
 };

@@ -35,6 +35,7 @@ export interface Following {
   /** For objects that have none. */
   namespace: string | undefined;
   warn: (text: string) => void;
+  report: (progress: string) => void;
 }
 
 /**
@@ -120,6 +121,9 @@ class Walk {
       if (variablesFrom.some(({ kind }, at) => isAwaited(kind) && maps[at] === undefined)) continue;
       this.#waiting.delete(one);
       this.#done.add(idOf(one));
+      this.#following.report(
+        `building Kustomization ${this.#done.size}, with ${this.#waiting.size} more found`,
+      );
       for (const name of maps.flatMap((map) => Object.keys(dataOf(map)))) this.#names.add(name);
       const variables = variablesOf(place.content, maps, this.#following.given);
       this.#take(one, place, await builtAt(place.root, place.content, variables), variables);
@@ -263,8 +267,8 @@ function findingsOf(
   const injected = `it uses variables of other Kustomizations, but has no postBuild: ${names}. If a webhook adds that, import it from the cluster, or pass --variables`;
   const undefinedOnes = `these variables have no value: ${names}. Set them, or write $$ for the dollar sign. Flux before 2.9 has replaced them with nothing: to keep that, set content.undefinedVariables: Empty`;
   const found: [isSo: boolean, fate: Finding['fate'], why: string][] = [
-    [problem !== undefined, hasRemoteBases ? 'differs' : 'edit', `it cannot be built here: ${problem ?? ''}`],
-    [problem === undefined && hasRemoteBases, 'differs', `a remote base is not fetched, ${unseen}`],
+    [problem !== undefined && !hasRemoteBases, 'edit', `it cannot be built here: ${problem ?? ''}`],
+    [hasRemoteBases, 'differs', `a remote base is not fetched, ${unseen}`],
     [lacking.length > 0, 'edit', variables === undefined ? injected : undefinedOnes],
   ];
   return found.flatMap(([isSo, fate, why]) => (isSo ? { field: 'its content', fate, why } : []));

@@ -17,6 +17,7 @@ import { importChecked, validated } from './checked.ts';
 import { NOT_AT_HAND } from './rehearse.ts';
 import { objectsIn } from './input.ts';
 import { followed, type Input } from './follow.ts';
+import { progressOn } from './progress.ts';
 import { isA } from '../offline/diskTree.ts';
 import { discreet, importText, lossesOf, needsEdit, originOf, tally } from './output.ts';
 
@@ -74,7 +75,13 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
     inputs.push({ folder: name !== '-' && isA('folder', name) ? name : undefined, written });
   }
   const checkouts = new Checkouts(inputs.flatMap(({ written }) => written));
-  const { all, unbuilt } = await followed(inputs, { checkouts, given, namespace, warn });
+  const { all, unbuilt } = await followed(inputs, {
+    checkouts,
+    given,
+    namespace,
+    warn,
+    report: progressOn(io),
+  });
   const around = { all, repository, typeAt: checkouts.typeAt, showsSecrets, prefersSets: flags.sets };
   const { checked, input } = await importChecked(around, { checkouts, io });
   orderByWaves(checked);
@@ -86,7 +93,10 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
   if (imported.length > 0) return imported;
   throw new CliProblem('the input has nothing to import', {
     why: ['it has no Application or ApplicationSet of Argo CD, and no Kustomization or HelmRelease of Flux'],
-    hints: ['for example: kubectl get applications.argoproj.io -A -o yaml | kubectl convoy import -f -'],
+    hints: [
+      'for Flux, give the folder of one cluster',
+      'for Argo CD: kubectl get applications.argoproj.io -A -o yaml | kubectl convoy import -f -',
+    ],
   });
 }
 

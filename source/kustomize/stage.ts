@@ -26,6 +26,7 @@ import { isSelected, maySelect } from '../../engine/source/selection.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import { overriddenKustomize } from '../../engine/render/argoSettings.ts';
 import { ignoredInSource } from '../read/ignored.ts';
+import { withGeneratedCharts } from './chartGenerators.ts';
 import { type PluginStaging, withFilesOfPlugins } from './pluginFiles.ts';
 import { refuseUrls } from './plugins.ts';
 import { unfetched } from './unfetched.ts';
@@ -165,8 +166,11 @@ export class Stage {
     this.#visited.add(name);
     const found = await this.#kustomizationIn(origin, folder, above.length === 0);
     if (found === undefined) return;
-    const { file, kustomization } = found;
+    const { file } = found;
     const where = origin.label + file.path;
+    const kustomization = await withGeneratedCharts(found.kustomization, where, (listed) =>
+      this.#readText(origin, posix.join(folder, listed)),
+    );
     const visit = {
       origin,
       folder,
@@ -193,6 +197,13 @@ export class Stage {
     const final = await withFilesOfPlugins(withCharts, this.#stagingFor(visit));
     const content = isSame && final === renamed ? file.content : jsonAsYaml(final);
     this.kustomizations.push({ path: posix.join(origin.root, file.path), content });
+  }
+
+  async #readText(origin: Origin, path: string): Promise<string | undefined> {
+    if (safePath(path) === undefined || origin.tree.kindOf(path) !== 'file') return undefined;
+    if (origin === this.#own) this.ownPaths.add(path);
+    const [file] = await origin.tree.read([path]);
+    return file && textOf(this.#input.prepare(file));
   }
 
   #chartPlaceOf({ origin, folder, where, scope }: Visit): ChartPlace {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ReleaseSet } from '../../../api/set.ts';
-import { CHART, hr, imported, ks, map } from './importedCheckout.ts';
+import { CHART, flux, hr, imported, ks, map } from './importedCheckout.ts';
 
 const repoURL = 'https://git.example/team/repo';
 const ORIGIN = { '.git/config': `[remote "origin"]\nurl = ${repoURL}`, '.git/HEAD': 'ref: refs/heads/main' };
@@ -175,7 +175,7 @@ test.each(['prod.yaml', 'prod*.yaml'])('An empty placeholder before %s stands fo
 });
 
 test('What a build writes into a HelmRelease gets a stable name, or a comment', async () => {
-  const { releases, stderr, valuesOf } = await imported({
+  const { releases, stdout, stderr, valuesOf } = await imported({
     ...CHART,
     'cluster/a.yaml':
       ks('apps', 'postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}') +
@@ -189,4 +189,30 @@ test('What a build writes into a HelmRelease gets a stable name, or a comment', 
   expect(await valuesOf('web')).toEqual({ a: 'env', b: 'v1-2456789bcd' });
   expect(releases.get('apps')?.spec.content?.stableNames).toEqual(['env']);
   expect(stderr).toContain('no longer reaches it: TAG');
+  expect(stdout).toContain('it applies env without the hash');
+});
+
+test('A path counts from the top of the checkout, although a deeper folder has it too', async () => {
+  const { summary, releases } = await imported({
+    ...ORIGIN,
+    'cluster/source.yaml': flux(
+      'source',
+      'GitRepository',
+      'flux-system',
+      `url: "${repoURL}", ref: {branch: team}`,
+    ),
+    'cluster/a.yaml': ks('apps'),
+    'cluster/apps/a.yaml': map('a'),
+  });
+  expect([...releases.keys()]).toEqual(['apps']);
+  expect(summary).toContain(UNCHECKED);
+});
+
+test('A file that SOPS has encrypted for a KMS needs no edit', async () => {
+  const sealed = 'ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]';
+  const { summary, stderr } = await imported({
+    'cluster/a.yaml': ks('apps', 'decryption: {provider: sops, secretRef: {name: azure}}'),
+    'apps/a.yaml': `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  a: ${sealed}\nsops:\n  azure_kv: [{name: key}]\n  mac: ${sealed}\n  version: 3.9.0\n`,
+  });
+  expect(summary, stderr).toContain('0 to edit');
 });

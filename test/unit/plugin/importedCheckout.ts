@@ -15,7 +15,7 @@ beforeAll(async () => {
   process.env['PATH'] = `${programs}:${process.env['PATH'] ?? ''}`;
 });
 
-export async function convoy(...args: string[]) {
+async function convoy(...args: string[]) {
   const said = { stdout: '', stderr: '' };
   const sink = (name: keyof typeof said) => ({
     isTTY: false,

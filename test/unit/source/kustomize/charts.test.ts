@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
 import type { Source } from '../../../../api/release.ts';
 import { missingBases } from '../../../../source/kustomize/build.ts';
 import { fetchBases } from '../../../../source/pipeline/bases.ts';
@@ -67,6 +68,23 @@ test.each<[entry: object, base?: object, overlay?: object]>([
   expect(await built(files, { path: 'app' })).toBe(await builtByKustomize(files, 'app'));
 });
 
+test.each([{}, { namespace: 'own', chartHome: 'vendor', valuesFile: 'file.yaml', ...INLINE }])(
+  'A chart among the generators gives what kustomize gives: %j',
+  async (fields) => {
+    const plugin = (kind: string, more: object) =>
+      `---\n${stringify({ apiVersion: 'builtin', kind, metadata: { name: 'a' }, ...more })}`;
+    const files = {
+      ...chartAt(`app/${fields.chartHome ?? 'charts'}/web`),
+      'app/file.yaml': { a: 'file', b: { d: 'file' } },
+      'app/plugins.yaml':
+        plugin('HelmChartInflationGenerator', { name: 'web', skipTests: true, ...fields }) +
+        plugin('ConfigMapGenerator', { literals: ['a=b'] }),
+      'app/kustomization.yaml': { namespace: 'shop', generators: ['plugins.yaml'] },
+    };
+    expect(await built(files, { path: 'app' })).toBe(await builtByKustomize(files, 'app'));
+  },
+);
+
 test.each(['randAlphaNum 20', 'now | htmlDate'])(
   'A chart with %s is refused until a patch sets the value',
   async (call) => {
@@ -113,7 +131,10 @@ test.each([
 test.each([
   [{ helmCharts: [{ name: 'web', releaseName: '--post-renderer=sh' }] }, 'set releaseName'],
   [{ helmCharts: [{ name: 'web', valueFile: 'a.yaml' }] }, '"valueFile" is no field'],
-  [{ helmCharts: [{ name: 'web', valuesFile: '/values.yaml' }] }, 'outside of it'],
+  [
+    { helmCharts: [{ name: 'web', valuesFile: '/values.yaml' }], helmGlobals: { chartHome: 'base/charts' } },
+    'outside of it',
+  ],
   [{ helmCharts: [{ name: 'web' }], helmGlobals: { chartHome: '../..' } }, 'the source has no chart'],
   [{ resources: ['a', 'b'] }, 'the namespaces a and b'],
 ])('%j is refused', async (kustomization, reason) => {
