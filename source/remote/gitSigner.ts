@@ -29,7 +29,10 @@ export async function findGitSigner(fetch: Fetch, trust: Trust): Promise<string>
 /** If the source names no tag, any tag of the commit counts. A set pins its Releases to commits. */
 async function* judgeTags(fetch: Fetch, trust: Trust): AsyncGenerator<Verdict> {
   const { url, ref, commit, git } = fetch;
-  if (ref.startsWith('refs/tags/')) return yield await judgeFetchedTag(fetch, trust);
+  if (ref.startsWith('refs/tags/')) {
+    yield await judgeFetchedTag(fetch, trust);
+    return;
+  }
   const listed = (await git('ls-remote', '--tags', '--', url)).toString();
   const tags = [...listed.matchAll(/^(\w+)\t(refs\/tags\/[^\s:*]+)\^\{\}$/gm)].filter(
     ([, id]) => id === commit,

@@ -34,7 +34,10 @@ export async function* judgeArtifact(
     content: [archive, other],
   } = artifact;
   // Only such a digest was compared with the manifest.
-  if (!DIGEST.test(digest)) return yield { flaw: 'unsupported', detail: 'its digest is not a SHA-256' };
+  if (!DIGEST.test(digest)) {
+    yield { flaw: 'unsupported', detail: 'its digest is not a SHA-256' };
+    return;
+  }
   const provenance = layers.find(({ mediaType }) => mediaType === PROVENANCE);
   // It covers one archive, so it says nothing about an artifact with more content.
   if (provenance && archive && other === undefined && keysEndingIn(trust, '.asc').length > 0) {
@@ -53,7 +56,10 @@ export async function* judgeArtifact(
         : undefined;
     if (/^application\/(?:jose\+json|cose)$/.test(type)) yield { flaw: 'unsupported', detail: 'Notation' };
     if (judge === undefined) continue;
-    if (++read > MAX_READ) return yield { flaw: 'stranger', detail: `only ${MAX_READ} signatures are read` };
+    if (++read > MAX_READ) {
+      yield { flaw: 'stranger', detail: `only ${MAX_READ} signatures are read` };
+      return;
+    }
     yield await judgeBlob(registry, layer, (content) => judge({ layer, content, digest }, trust));
   }
 }

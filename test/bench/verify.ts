@@ -25,7 +25,9 @@ const folder = await mkdtempDisposable(join(tmpdir(), 'convoy-bench-'));
 let requests = 0;
 // The client of the registry and the Git server both run in this process.
 for (const channel of ['undici:request:create', 'http.server.request.start'])
-  subscribe(channel, () => void requests++);
+  subscribe(channel, () => {
+    requests++;
+  });
 
 async function costOf(remote: Remote) {
   const options = {

@@ -22,7 +22,7 @@ export interface Input {
 export type Outcome = 'ok' | 'before' | 'after' | 'refused';
 
 /** The steps that are installs for both tools. */
-export const INSTALLS = ['install', 'other name', 'other namespace', 'emptied target'] as const;
+const INSTALLS = ['install', 'other name', 'other namespace', 'emptied target'] as const;
 type Applying = (typeof INSTALLS)[number] | 'change' | 'revert' | 'takeover';
 
 export type Step =

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/object.ts';
 import type { Release, Attempt, JobRecord } from '../../../api/release.ts';
 import { conditionOf } from '../../../engine/status/conditions.ts';
 import { within } from '../../../runtime/time/clock.ts';
-import { Halt } from '../../base/halt.ts';
+import type { Halt } from '../../base/halt.ts';
 import { haltOf } from '../../base/haltOf.ts';
 import { testBeforeHooks, testRender } from '../applying/dryRun.ts';
 import type { Rolling } from '../health/rollout.ts';

@@ -51,7 +51,7 @@ export async function untilReady(
     if (open.size === 0) all.resolve(undefined);
   };
   const selected = { labelSelector: `part=${first.metadata.labels?.['part'] ?? ''}` };
-  const reflector = new Reflector(listWatchOf<KubeObject>(client, resourceFor(first), selected), {
+  const reflector = new Reflector(listWatchOf(client, resourceFor(first), selected), {
     onFault: ({ error }) => all.reject(error),
   });
   reflector.addHandler({ onAdd: seen, onUpdate: seen });

@@ -166,6 +166,12 @@ export const REFUSED: readonly RefusedCase[] = [
   },
   { name: 'an OCI source without a version', object: oci({}), path: 'spec.source.oci', message: ONE_OCI },
   {
+    name: 'a verify that trusts nobody',
+    object: oci({ tag: 'v1', verify: {} }),
+    path: 'spec.source.oci.verify',
+    message: 'set secretRef, identities, or both',
+  },
+  {
     name: 'an OCI source with tag and semver',
     object: oci({ tag: 'v1', semver: '1.x' }),
     path: 'spec.source.oci',

@@ -6,7 +6,7 @@ import { blocksIn, PAGES, readPage, ROOT } from '../../support/pages.ts';
 const RECORDED = globSync('docs/output/**/*.txt', { cwd: ROOT }).map(readPage);
 /** Commands and their flags, and the picture of the folders. */
 const NO_OUTPUT =
-  /^(?:(?:kubectl|make|helm|flux|argocd|kapp|ssh|node|npm|tar|curl|kind|docker) |--|api, runtime ←)/;
+  /^(?:(?:kubectl|make|helm|flux|argocd|kapp|ssh|node|npm|tar|curl|kind|docker|cosign|gpg) |--|api, runtime ←)/;
 
 test('The output for a reason names this reason', () => {
   const paths = globSync('docs/output/**/[A-Z]*.txt', { cwd: ROOT });

@@ -134,7 +134,9 @@ test(
     const { git } = await signing({ 'web.json': web('1') });
     await releases.create({ source: { git } });
     await cluster.kubectl('apply', '-f', file);
-    onTestFinished(async () => void (await cluster.kubectl('delete', '-f', file)));
+    onTestFinished(async () => {
+      await cluster.kubectl('delete', '-f', file);
+    });
     await cluster.kubectl('label', 'namespace', namespace, 'signatures=required');
     const patch = (spec: object) =>
       cluster

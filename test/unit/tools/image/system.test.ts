@@ -19,7 +19,8 @@ const BOTH: Packages = {
     [`usr/${LIBRARIES}/libnss_wrapper.so`]: '-> libnss_wrapper.so.0',
     [`usr/${LIBRARIES}/libnss_wrapper.so.0`]: PROGRAM,
   },
-  'openssh-client': { 'usr/bin/ssh': PROGRAM },
+  'openssh-client': { 'usr/bin/ssh': PROGRAM, 'usr/bin/ssh-keygen': PROGRAM },
+  gpgv: { 'usr/bin/gpgv': PROGRAM },
   tini: { 'usr/bin/tini': PROGRAM },
 };
 const ZONES = {
