@@ -5,7 +5,7 @@ const library = (name, allowed) => ({
   severity: 'error',
   from: { path: `^${name}/` },
   to: {
-    path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|plugin|tools|test)/',
+    path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|dashboard|plugin|tools|test)/',
     pathNot: `^(${[name, ...allowed].join('|')})/`,
   },
 });
@@ -14,7 +14,7 @@ const program = (name) => ({
   comment: `${name}/ is a program: no program imports another one`,
   severity: 'error',
   from: { path: `^${name}/` },
-  to: { path: '^(controller|webhook|plugin|tools|test)/', pathNot: `^${name}/` },
+  to: { path: '^(controller|webhook|dashboard|plugin|tools|test)/', pathNot: `^${name}/` },
 });
 
 module.exports = {
@@ -35,6 +35,7 @@ module.exports = {
     library('client', ['api', 'engine', 'runtime', 'kube', 'source', 'apply']),
     program('controller'),
     program('webhook'),
+    program('dashboard'),
     program('plugin'),
     {
       name: 'tools-from-libraries',
@@ -42,14 +43,14 @@ module.exports = {
         'tools/ builds from libraries, not from programs or tests; only what bundles the plugin knows the plugin',
       severity: 'error',
       from: { path: '^tools/', pathNot: '^tools/plugin/' },
-      to: { path: '^(controller|webhook|plugin|test)/' },
+      to: { path: '^(controller|webhook|dashboard|plugin|test)/' },
     },
     {
       name: 'shipped',
       comment: 'what ships imports only the shippedPackages of package.json',
       severity: 'error',
       from: {
-        path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|plugin)/',
+        path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|dashboard|plugin)/',
       },
       to: {
         dependencyTypes: ['npm-dev', 'npm-no-pkg', 'npm-unknown'],
@@ -69,7 +70,9 @@ module.exports = {
       comment: 'folders import each other in one direction; the folder above is for what uses those below',
       severity: 'error',
       scope: 'folder',
-      from: { path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|plugin|tools)' },
+      from: {
+        path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|dashboard|plugin|tools)',
+      },
       to: { circular: true },
     },
     { name: 'resolvable', severity: 'error', from: {}, to: { couldNotResolve: true } },

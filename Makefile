@@ -19,7 +19,7 @@ UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,de
   $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
 TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
 
-.PHONY: help install demo demo-fleet test test-long test-node test-charts check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-set bench-dashboard bench-limits leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-long test-node test-charts check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry sops debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-set bench-dashboard bench-limits leader-kills watch-cuts clean
 
 help:
 	@sed -n -e 's/^#: \(.*\)/\1:/p' -e 's/^\([a-z-]*\):.*## /  make \1~/p' $(firstword $(MAKEFILE_LIST)) | tr '~' '\t' | expand -t 28
@@ -40,10 +40,10 @@ image: ## dist/convoy-image.tar, for installing Convoy on a cluster (ARCH='amd64
 	@PATH='$(MACHINE_PATH)' tools/image/make.sh $(ARCH)
 
 #: More tests
-test-long: install build controlplane ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)
+test-long: install build controlplane sops ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)
 	@CONVOY_TEST_LONG=1 CONVOY_TEST_RESUME=$(RESUME) CONVOY_TEST_REPEAT=$(or $(REPEAT),1) node test/run/main.ts $(TESTS)
 
-test-node: install build kubernetes registry tools ## Convoy on a real kubelet, in a virtual machine (RECORD=1 records the statuses of its pods again)
+test-node: install build kubernetes registry tools sops ## Convoy on a real kubelet, in a virtual machine (RECORD=1 records the statuses of its pods again)
 	@node test/node/disk.ts
 	@CONVOY_TEST_NODE=1 node test/run/main.ts $(or $(TESTS),test/node)
 
@@ -75,6 +75,10 @@ kubectl: install
 
 registry: install
 	@node tools/programs/go.ts registry
+
+# Only the packed image has it.
+sops: install
+	@node tools/programs/go.ts sops
 
 debian: install
 	@node tools/programs/debian.ts
@@ -167,7 +171,10 @@ bench-set: build kubernetes ## sets of 1,000 and 10,000 Releases: time and memor
 bench-dashboard: build kubernetes ## the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest
 	@node test/bench/dashboard.ts
 
-bench-limits: install build controlplane ## the tests that have limits of time, one at a time, with these limits checked
+bench-shared: build kubernetes ## the shared dashboard with 500 Releases and 50 people: watches, the time of a change, and memory
+	@node test/bench/sharedDashboard.ts
+
+bench-limits: install build controlplane sops ## the tests that have limits of time, one at a time, with these limits checked
 	@CONVOY_TEST_LONG=1 CONVOY_TEST_TIMES=1 node test/run/main.ts $(or $(TESTS),$(TIMED_TESTS))
 
 #: Faults

@@ -33,6 +33,9 @@ export const COMMAND = `${PREFIX}command`;
 /** The waiting objects that `release prune` has released for deletion, and who ran it. */
 export const PRUNE_CONFIRMED = `${PREFIX}prune-confirmed`;
 export const PRUNE_CONFIRMED_BY = `${PREFIX}prune-confirmed-by`;
+/** Who has set `spec.pin` or `spec.suspend` of a Release. */
+export const PINNED_BY = `${PREFIX}pinned-by`;
+export const SUSPENDED_BY = `${PREFIX}suspended-by`;
 
 /** On a Release: the emergency edits that it allows. On an object: a digest of the manifest that was last applied beside them. */
 export const ALLOWED_DRIFT = `${PREFIX}allowed-drift`;
@@ -238,6 +241,8 @@ const ON_RELEASES: readonly Row[] = [
     values: 'a user name',
     meaning: 'who requested the sync; set by the webhook, which overwrites any value from a client',
   },
+  { name: PINNED_BY, values: 'a user name', meaning: 'who has pinned the Release; set by the webhook' },
+  { name: SUSPENDED_BY, values: 'a user name', meaning: 'who has suspended the Release; set by the webhook' },
   {
     name: PRUNE_CONFIRMED,
     values: 'a digest for each object, separated by commas',

@@ -9,6 +9,8 @@ export interface Message {
   text: string;
   /** For programs. */
   fields: object;
+  /** Its page in the shared dashboard. */
+  url?: string | undefined;
 }
 
 export const COMMIT_STATES = ['Pending', 'Succeeded', 'Failed', 'Replaced'] as const;
@@ -36,7 +38,7 @@ export interface Post {
 /** A format announces events, or keeps the status of commits. */
 export interface FormatRules {
   event?: (message: Message) => Post;
-  commit?: (status: CommitStatus, to: { context: string; token: string }) => Post;
+  commit?: (status: CommitStatus, to: { context: string; token: string; url?: string | undefined }) => Post;
 }
 
 const PENDING = 'It waits, or is being rolled out.';
@@ -47,27 +49,39 @@ const linesOf = (text: string): string[] => text.split('\n').map(withoutControls
 export const FORMATS = {
   Slack: {
     // Without the escapes, a name or a reason could mention a whole channel, hide a link or change the look of the rest.
-    event: ({ text }) => {
+    event: ({ text, url }) => {
       const lines = linesOf(text).join('\n');
       const escaped = lines.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-      return { body: { text: escaped, mrkdwn: false, unfurl_links: false, unfurl_media: false } };
+      return {
+        body: {
+          text: url === undefined ? escaped : `${escaped}\n${url}`,
+          mrkdwn: false,
+          unfurl_links: false,
+          unfurl_media: false,
+        },
+      };
     },
   },
-  JSON: { event: ({ event, fields }) => ({ body: { event, ...fields } }) },
+  JSON: { event: ({ event, fields, url }) => ({ body: { event, ...fields, ...(url && { url }) } }) },
   Teams: {
     // Unlike a TextBlock, a TextRun is not read as Markdown.
-    event: ({ text }) => {
+    event: ({ text, url }) => {
       const body = linesOf(text).map((line, index) => ({
         type: 'RichTextBlock',
         inlines: [{ type: 'TextRun', text: line, ...(index === 0 && { weight: 'Bolder' }) }],
       }));
-      const content = { type: 'AdaptiveCard', version: '1.4', body };
+      const content = {
+        type: 'AdaptiveCard',
+        version: '1.4',
+        body,
+        ...(url && { actions: [{ type: 'Action.OpenUrl', title: 'Open in Convoy', url }] }),
+      };
       const attachment = { contentType: 'application/vnd.microsoft.card.adaptive', content };
       return { body: { type: 'message', attachments: [attachment] } };
     },
   },
   GitHub: {
-    commit: ({ commit, state, description }, { context, token }) => {
+    commit: ({ commit, state, description }, { context, token, url }) => {
       const states = { Pending: 'pending', Succeeded: 'success', Failed: 'failure', Replaced: 'error' };
       return {
         path: `/statuses/${commit}`,
@@ -78,13 +92,14 @@ export const FORMATS = {
         body: {
           state: states[state],
           context,
+          ...(url && { target_url: url }),
           description: description.replaceAll(/[\u{10000}-\u{10ffff}\p{Cs}]/gu, '?'),
         },
       };
     },
   },
   GitLab: {
-    commit: ({ commit, state, description }, { context, token }) => {
+    commit: ({ commit, state, description }, { context, token, url }) => {
       const states = { Pending: 'running', Succeeded: 'success', Failed: 'failed', Replaced: 'canceled' };
       return {
         path: `/statuses/${commit}`,
@@ -92,6 +107,8 @@ export const FORMATS = {
         body: {
           state: states[state],
           name: context,
+          // It rejects the whole status for a longer address.
+          ...(url && url.length <= 255 && { target_url: url }),
           description: state === 'Pending' ? PENDING : description,
         },
         listed: { path: `/repository/commits/${commit}/statuses`, name: context, state: states[state] },

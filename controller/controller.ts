@@ -108,9 +108,12 @@ export class Controller {
       unlessCommand,
     );
     this.#rules = this.#addRules();
-    this.#sender = manager.add(new Sender(options.receiverNetworks, options.installationName), (part) => ({
-      stop: () => part.stop(base.command === undefined ? 0 : EVENTS_MS),
-    }));
+    this.#sender = manager.add(
+      new Sender(options.receiverNetworks, options.installationName, options.dashboardUrl),
+      (part) => ({
+        stop: () => part.stop(base.command === undefined ? 0 : EVENTS_MS),
+      }),
+    );
     this.#services = this.#addServices();
     const clusters = manager.add(
       new Clusters(this.#services, {

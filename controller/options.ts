@@ -17,6 +17,7 @@ import { type Budget, budgetOf } from '../source/programs/budget.ts';
 import type { PrometheusServer } from './fleet/prometheus.ts';
 import { PROMETHEUS_FLAGS, PROMETHEUS_USAGE, prometheusServersOf } from './fleet/prometheusOptions.ts';
 import type { Address } from '../runtime/web/listen.ts';
+import { isDashboardUrl } from '../api/dashboard.ts';
 
 /** Flags of leader election. */
 export interface ElectionFlags {
@@ -128,6 +129,7 @@ export interface Options extends ProgramOptions {
   pushes: { listen: Address; namespace: string } | undefined;
   /** In the statuses of commits. */
   installationName: string | undefined;
+  dashboardUrl: string | undefined;
   /** Number of Releases that are reconciled in parallel. */
   concurrency: number;
   /** How long an object without data waits for a Release that cannot say whether it wants it. */
@@ -163,6 +165,7 @@ const FLAGS = {
   ...ELECTION_FLAGS,
   ...SHARD_FLAGS,
   'push-listen': { type: 'string' },
+  'dashboard-url': { type: 'string' },
   'installation-name': { type: 'string' },
   concurrency: { type: 'string' },
   'prune-wait': { type: 'string' },
@@ -196,6 +199,7 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
   --installation-name NAME
                        names this installation in the statuses of commits (default: the start of the UID of the
                        receiver's Secret)
+  --dashboard-url URL  notifications and statuses of commits link to the shared dashboard at this address
   --concurrency N      Releases to reconcile in parallel (default 8); a small one counts as 1/32
   --prune-wait DURATION
                        how long an object without data, or the deletion of a Release, waits for another Release that
@@ -270,6 +274,7 @@ export function parseOptions(args: string[]): Options | undefined {
         ? undefined
         : { listen: addressOf('push-listen', pushListen), namespace: ownNamespace },
     installationName,
+    dashboardUrl: readDashboardUrl(values['dashboard-url']),
     concurrency,
     pruneWaitMs: timeOf(values, 'prune-wait', PRUNE_WAIT_MS),
     renderStore,
@@ -323,3 +328,8 @@ function networksOf(flag: 'remote-networks' | 'receiver-networks', values: Value
 
 /** Far more than needed, so that a larger number is a typing error. */
 const MAX_SHARDS = 64;
+
+function readDashboardUrl(url: string | undefined): string | undefined {
+  if (url === undefined || isDashboardUrl(url)) return url;
+  throw new UsageError('--dashboard-url takes an address such as https://convoy.example');
+}

@@ -1,6 +1,6 @@
 import { connectionFlagsBeside, FLAGS, type FlagSpec, type FlagName } from './cli/flags.ts';
-import { textOf } from './cli/io.ts';
-import { joinSections } from './page/page.ts';
+import { textOf } from '../client/lines/text.ts';
+import { joinSections } from '../client/lines/page.ts';
 import { pad, wrap } from '../client/text/text.ts';
 import { NOUNS, type Verb, VERBS } from './verbs.ts';
 

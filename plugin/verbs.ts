@@ -54,6 +54,15 @@ const ACTION_TEXTS = {
 const INSTALL_FLAGS = [
   ...['image', 'push', 'filename', 'image-pull-secret'],
   ...['controller-arg', 'receive-pushes', 'webhook-port', 'arch', 'force', 'timeout'],
+  ...[
+    'dashboard',
+    'dashboard-group',
+    'oidc-issuer',
+    'oidc-secret',
+    'oidc-name-claim',
+    'oidc-groups-claim',
+    'oidc-scopes',
+  ],
 ] as const;
 const INSTALL_TEXTS = {
   namespace: 'Namespace of the controller and the webhook (default convoy-system)',

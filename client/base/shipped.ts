@@ -1,6 +1,6 @@
 import type { Manifests } from '../../engine/installation/installation.ts';
 
-// The bundle replaces this file (tools/plugin/shippedManifests.ts).
+// The bundle replaces this file (tools/bundle/shippedManifests.ts).
 
 export const SHIPPED_DIGEST: string = '';
 

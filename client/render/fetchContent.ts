@@ -24,7 +24,7 @@ const TIMEOUT_MS = 90_000;
  * @throws SourceError, RenderError
  */
 export async function fetchContent(
-  session: Pick<Session, 'client' | 'kubectlFlags' | 'tokenFlag'>,
+  session: Pick<Session, 'client' | 'kubectlFlags' | 'tokenFlag' | 'confined'>,
   release: Release,
   local?: SourceFile[],
 ): Promise<Content> {
@@ -41,6 +41,8 @@ export async function fetchContent(
           await import('../../source/kustomize/build.ts')
         ).missingBases({ source, bases, content: release.spec.content ?? {} }),
       keys: async () => {
+        if (session.confined !== undefined)
+          return await fetchKeys(session.client, release, session.confined.sources);
         const own = release.spec.content?.decryption && ownKeys(release.spec.content);
         return own?.identities.length === 0
           ? await fetchKeys(session.client, release, new AllowedNetworks({ local: true }))
@@ -75,7 +77,12 @@ export async function fetchContent(
 
 /** Runs `use` with a way to download sources, whose files are removed afterwards. */
 export async function withDownloads<T>(
-  { client, kubectlFlags, tokenFlag }: Pick<Session, 'client' | 'kubectlFlags' | 'tokenFlag'>,
+  {
+    client,
+    kubectlFlags,
+    tokenFlag,
+    confined,
+  }: Pick<Session, 'client' | 'kubectlFlags' | 'tokenFlag' | 'confined'>,
   use: (downloads: Pick<Fetcher, 'client' | 'download' | 'search'>) => Promise<T>,
 ): Promise<T> {
   let root: Promise<string> | undefined;
@@ -92,10 +99,12 @@ export async function withDownloads<T>(
         const content = await remote.fetch({
           last: undefined,
           folder,
-          networks: new AllowedNetworks({ local: true }),
+          networks: confined?.sources ?? new AllowedNetworks({ local: true }),
           signal,
-          throughCluster: (url, use) =>
-            withForwardedPort(url, { kubectlFlags: kubectlFlags.concat(tokenFlag ?? []), signal }, use),
+          ...(confined === undefined && {
+            throughCluster: (url, use) =>
+              withForwardedPort(url, { kubectlFlags: kubectlFlags.concat(tokenFlag ?? []), signal }, use),
+          }),
         });
         downloaded.set(remote.id, content);
         return content;

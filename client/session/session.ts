@@ -17,6 +17,7 @@ import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import { CLIENT_VERSION } from '../base/version.ts';
 import { proxyOf } from '../../kube/transport/route.ts';
 import { overridden, type Overrides } from './overrides.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 
 /** Which cluster to connect to, and as whom; the names are those of kubectl. */
 export interface ConnectionOptions {
@@ -181,7 +182,12 @@ export interface Session {
   config: ConnectionConfig;
   /** What the session was opened with, for connections to further clusters. */
   opened: Opened;
+  /** Set on a server that acts for others. Then none of its own keys and logins are used. */
+  confined?: Confinement;
 }
+
+/** Where the servers may be that a Release names. */
+export type Confinement = Record<'sources' | 'clusters', AllowedNetworks>;
 
 interface Opened {
   options: SessionOptions;
@@ -196,6 +202,8 @@ export interface SessionOptions extends ConnectionOptions {
   targetContext?: string | undefined;
   /** Whether the command runs a controller, and so sends many requests at once. */
   local?: boolean;
+  /** Where the API server may be, if a tenant has named it. */
+  networks?: AllowedNetworks | undefined;
 }
 
 /**
@@ -249,7 +257,7 @@ const CONNECT_TIMEOUT_MS = 30_000;
 
 async function transportFor(
   config: ConnectionConfig,
-  { requestTimeoutMs: timeoutMs, local }: SessionOptions,
+  { requestTimeoutMs: timeoutMs, local, networks }: SessionOptions,
 ): Promise<Transport> {
   const limitMs = timeoutMs === 0 ? LONGEST_TIMER_MS : timeoutMs;
   const options = {
@@ -259,8 +267,8 @@ async function transportFor(
     connectTimeoutMs: limitMs ?? CONNECT_TIMEOUT_MS,
     ...(limitMs === undefined ? {} : { timeoutMs: limitMs }),
   };
-  if (proxyOf(config) === undefined) return httpsTransport(config, options);
+  if ((proxyOf(config) ?? networks) === undefined) return httpsTransport(config, options);
   // Only undici supports proxies, and it takes ten times as long to load.
   const { UndiciTransport } = await import('../../kube/transport/undiciTransport.ts');
-  return new UndiciTransport(config, options);
+  return new UndiciTransport(config, { ...options, ...(networks && { networks }) });
 }

@@ -28,7 +28,11 @@ export async function withTarget<T>(
   const { options, env } = session.opened;
   const { targetContext } = options;
   if (targetContext === undefined)
-    return await withConnection(await connectionTo(session, release, cluster), session.opened, use);
+    return await withConnection(
+      await connectionTo(session, release, cluster),
+      { env, options: { ...options, networks: session.confined?.clusters } },
+      use,
+    );
   return await withSession(inContext(options, targetContext), env, use);
 }
 

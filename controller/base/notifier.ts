@@ -43,7 +43,7 @@ export class Notifier<T extends WithReceivers, News> {
 
   send(object: T, news: readonly News[]): void {
     const { sender, messageOf, onError } = this.#options;
-    for (const message of news.map((one) => messageOf(object, one)))
+    for (const message of news.map((one) => ({ ...messageOf(object, one), url: sender.linkTo(object) })))
       for (const receiver of object.spec.notifications ?? []) {
         const post = isWanted(receiver, message) ? rulesOf(receiver.format).event?.(message) : undefined;
         if (post !== undefined)
@@ -82,7 +82,11 @@ export class Notifier<T extends WithReceivers, News> {
         },
       },
       ({ installation, token }) =>
-        postOf(status, { context: `convoy/${installation}/${path}`, token: token() }),
+        postOf(status, {
+          context: `convoy/${installation}/${path}`,
+          token: token(),
+          url: sender.linkTo(object),
+        }),
       (why) => {
         const needed = `the url must be the API address of a repository with commit ${status.commit.slice(0, 7)}`;
         onError(object, /answers (?:404|422|500)/.test(why) ? `${why}; ${needed}` : why);

@@ -11,6 +11,7 @@ import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { NotDelivered, Outbox } from '../../runtime/web/outbox.ts';
 import { within } from '../../runtime/time/clock.ts';
 import { CommitPosts, type Telling } from './commitPosts.ts';
+import { pageUrl } from '../../api/dashboard.ts';
 
 const READS = 3;
 const PAUSE_MS = 1_000;
@@ -44,12 +45,19 @@ export class Sender {
   readonly #pending = new LRUCache<string, Found>({ maxSize: 10_000, sizeCalculation: () => 1 });
 
   readonly #installation: string | undefined;
+  readonly #dashboard: string | undefined;
 
   /** @param networks where receivers may be. @param installation names this one in the statuses of commits */
-  constructor(networks: AllowedNetworks, installation?: string) {
+  constructor(networks: AllowedNetworks, installation?: string, dashboard?: string) {
+    this.#dashboard = dashboard;
     this.#installation = installation;
     this.#outbox = new Outbox(networks);
     this.#commits = new CommitPosts(this.#outbox);
+  }
+
+  /** The page of an object; undefined without a shared dashboard. */
+  linkTo(object: KubeObject): string | undefined {
+    return this.#dashboard && pageUrl(this.#dashboard, object);
   }
 
   /** Returns at once. */

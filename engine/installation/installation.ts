@@ -3,6 +3,8 @@ import { groupOf, type KubeObject } from '../../api/object.ts';
 import { mutatingConfiguration, validatingConfiguration } from '../admission/registration.ts';
 import { PUSH_NAME, PUSH_PORT } from '../source/pushes.ts';
 import { defined } from '../objects/value.ts';
+import { DASHBOARD_NAME, type DashboardSettings } from '../../api/dashboard.ts';
+import { DASHBOARD_FILES, dashboardArgs, withDashboardRights } from './dashboard.ts';
 
 /** The files of manifests/ that belong to an installation, parsed, by path, such as `install/roles/roles.yaml`. */
 export type Manifests = Readonly<Record<string, readonly KubeObject[]>>;
@@ -21,6 +23,7 @@ export interface InstallSettings {
   webhookPort?: number | undefined;
   /** The controller receives pushes of Git hosts. */
   receivesPushes?: boolean | undefined;
+  dashboard?: DashboardSettings | undefined;
 }
 
 /** The objects of an installation, by part, in the order in which they are applied. */
@@ -29,7 +32,7 @@ export interface Installation {
   crds: KubeObject[];
   /** ServiceAccounts, their rights, and Services. */
   access: KubeObject[];
-  /** The Deployments of the controller and the webhook. */
+  /** The Deployments of the controller, the webhook, and perhaps the dashboard. */
   programs: KubeObject[];
   /** Last of those that can block requests: the webhook has to answer first. */
   webhooks: KubeObject[];
@@ -66,13 +69,21 @@ const FILES = {
 
 /** Returns all objects of Convoy. The Kustomize overlay and the Helm chart have the same ones. */
 export function installation(manifests: Manifests, settings: InstallSettings): Installation {
-  const { namespace, isNamespaced } = settings;
-  const files = [...(isNamespaced ? FILES.namespaced : FILES.cluster), ...FILES.webhook];
+  const { namespace, isNamespaced, dashboard } = settings;
+  const files = [
+    ...(isNamespaced ? FILES.namespaced : FILES.cluster),
+    ...FILES.webhook,
+    ...(dashboard === undefined ? [] : DASHBOARD_FILES),
+  ];
   const own = inNamespace(
     files.flatMap((file) => manifests[file] ?? missing(file)),
     namespace,
   );
-  const objects = isNamespaced ? own.flatMap((object) => limited(object, namespace)) : own;
+  const objects = own.flatMap((object) => {
+    if (dashboard !== undefined && object.metadata.name === DASHBOARD_NAME && 'rules' in object)
+      return withDashboardRights(object, dashboard, isNamespaced ? namespace : undefined);
+    return isNamespaced ? limited(object, namespace) : object;
+  });
   const isProgram = ({ kind }: KubeObject): boolean => kind === 'Deployment';
   return {
     namespace: [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }],
@@ -190,15 +201,22 @@ function withSettings(program: KubeObject, settings: InstallSettings): KubeObjec
       args: [...args, `--listen=:${port}`],
       ports: ports.map((one) => ({ ...one, containerPort: port })),
     };
-  const pushes = name === 'controller' &&
-    settings.receivesPushes === true && { args: [...args, `--push-listen=:${PUSH_PORT}`] };
   const changed = withContainer(JSON.parse(placed) as KubeObject, {
     image,
     imagePullPolicy: isOnlyLoaded(image) ? 'Never' : undefined,
+    args: [...args, ...optionalArgs(name, settings)],
     ...listening,
-    ...pushes,
   });
   return withPullSecrets(changed, settings.imagePullSecrets ?? []);
+}
+
+function optionalArgs(program: string, { receivesPushes, dashboard }: InstallSettings): string[] {
+  if (program === 'dashboard' && dashboard !== undefined) return dashboardArgs(dashboard);
+  if (program !== 'controller') return [];
+  return [
+    ...(receivesPushes === true ? [`--push-listen=:${PUSH_PORT}`] : []),
+    ...(dashboard === undefined ? [] : [`--dashboard-url=${dashboard.url}`]),
+  ];
 }
 
 function withPullSecrets(program: KubeObject, names: readonly string[]): KubeObject {
@@ -278,6 +296,7 @@ function limitedRole(
 function namespacedArgs({ name, args }: Container, namespace: string): string[] {
   if (name === 'controller')
     return [`--namespace=${namespace}`, ...args.filter((arg) => !arg.startsWith('--leader-elect-namespace'))];
+  if (name === 'dashboard') return [...args, `--releases-namespace=${namespace}`];
   const user = `system:serviceaccount:${namespace}:convoy-controller`;
   return [
     ...args,

@@ -40,3 +40,12 @@ function grouped(args: readonly string[]): string[][] {
   }
   return groups;
 }
+
+/**
+ * The flags of the controller that another program gets too. The webhook warns about decrypted values in a registry, and the previews
+ * of the dashboard have the controller's rules for addresses.
+ */
+export const OF_CONTROLLER: Readonly<Record<string, RegExp>> = {
+  webhook: /^--render-store=/,
+  dashboard: /^--(remote-networks=|allow-loopback-(sources|clusters)$)/,
+};

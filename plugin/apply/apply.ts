@@ -7,7 +7,7 @@ import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, unless } from '../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { LeaseLost } from '../local/lock.ts';
 import type { SyncView } from '../release/syncPage.ts';
 import { Driver } from './drive.ts';

@@ -10,7 +10,8 @@ import { sameJson } from '../../engine/objects/value.ts';
 import { mayHoldData } from '../../engine/plan/deletion.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 import type { Invocation } from '../cli/command.ts';
-import { firstLine, textOf } from '../cli/io.ts';
+import { firstLine } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 
 // What `apply` says that it is about to do.
 

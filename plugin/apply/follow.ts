@@ -1,10 +1,12 @@
 import type { Release } from '../../api/release.ts';
 import type { Invocation } from '../cli/command.ts';
-import { textOf, warnTo } from '../cli/io.ts';
+import { warnTo } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { problemLines, printProblem } from '../cli/problemLines.ts';
+import { printProblem } from '../cli/problemLines.ts';
+import { problemLines } from '../../client/lines/problem.ts';
 import { noController } from '../local/presence.ts';
-import { field, joinSections, type Page } from '../page/page.ts';
+import { field, joinSections, type Page } from '../../client/lines/page.ts';
 import type { SyncState } from '../../client/act/sync.ts';
 import { showProgress } from '../page/progress.ts';
 import { doneText, syncLines, syncPage, type SyncView } from '../release/syncPage.ts';

@@ -4,7 +4,7 @@ import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { printable, wrap } from '../../client/text/text.ts';
 import type { Invocation } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import type { SyncView } from '../release/syncPage.ts';
 import { changeLines } from './changes.ts';
 import type { Driver, Run } from './drive.ts';

@@ -9,7 +9,7 @@ import type { Session } from '../../client/session/session.ts';
 import { goodVersionBefore, goodVersionBehindFailure, versionsOf } from '../../engine/rollout/versions.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { parseReference, type Reference } from '../../client/history/stored.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { printProblem } from '../cli/problemLines.ts';
 import { doubt } from '../diff/diff.ts';
 import { diffPage } from '../diff/page.ts';

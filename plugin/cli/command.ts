@@ -1,6 +1,6 @@
 import type { Flags } from './flags.ts';
 import type { Io } from './io.ts';
-import type { Paint } from './paint.ts';
+import type { Paint } from '../../client/lines/text.ts';
 
 /** One call of a command. */
 export interface Invocation {

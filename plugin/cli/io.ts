@@ -106,11 +106,6 @@ function sinkOf(stream: NodeJS.WriteStream): Sink {
   };
 }
 
-/** Joins lines and ends each with a newline. */
-export function textOf(lines: readonly string[]): string {
-  return lines.map((line) => `${line}\n`).join('');
-}
-
 /** What the user answers to a question. */
 export async function firstLine(input: AsyncIterable<Uint8Array>): Promise<string> {
   let text = '';

@@ -2,8 +2,7 @@ import pc from 'picocolors';
 import type { Tone } from '../../client/text/text.ts';
 import type { Colour } from './flags.ts';
 import type { Io } from './io.ts';
-
-export type Paint = (text: string, tone: Tone) => string;
+import type { Paint } from '../../client/lines/text.ts';
 
 /** No colors. */
 export const plain: Paint = (text) => text;

@@ -1,20 +1,13 @@
 import { withoutManagedFields, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import type { Output } from './flags.ts';
+import { dataText } from '../../client/lines/data.ts';
 
 /** Formats that print the objects of the API server instead of a table. */
 export type DataOutput = Extract<Output, 'json' | 'yaml' | 'name'>;
 
 export function isDataOutput(output: Output): output is DataOutput {
   return output === 'json' || output === 'yaml' || output === 'name';
-}
-
-/** Formats data as JSON or YAML. The YAML library is loaded only if needed. */
-export async function dataText(data: unknown, output: 'json' | 'yaml'): Promise<string> {
-  if (output === 'json') return `${JSON.stringify(data, undefined, 4)}\n`;
-  const { stringify } = await import('yaml');
-  // Like kubectl: YAML 1.1 quotes text that old parsers would read as a number or a boolean; long lines are not folded.
-  return stringify(data, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false });
 }
 
 /** One object, without managedFields, like kubectl prints it. */

@@ -2,14 +2,17 @@ import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { Command } from '../cli/command.ts';
-import { textOf, warnTo } from '../cli/io.ts';
-import { dataText, isDataOutput, objectText, outputOf } from '../cli/printObjects.ts';
+import { warnTo } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
+import { isDataOutput, objectText, outputOf } from '../cli/printObjects.ts';
+import { dataText } from '../../client/lines/data.ts';
 import { asShown } from '../../client/session/controllers.ts';
 import { getNamed } from '../../client/session/get.ts';
 import { withSession } from '../../client/session/session.ts';
 import { getObjects } from '../page/list.ts';
 import { clusterPage, clusterTable } from './pages.ts';
-import { clusterWavesData, clusterWavesTable, rankReleases } from './wavesPage.ts';
+import { clusterWavesData, clusterWavesTable } from './wavesPage.ts';
+import { rankReleases } from '../../client/lines/clusterWaves.ts';
 
 export const clusterGet = getObjects<Cluster>(RESOURCES.Cluster, clusterTable);
 

@@ -1,7 +1,7 @@
 import { type Cluster, CONTACT_EVERY_MS } from '../../api/cluster.ts';
 import type { Release } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
-import { field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
+import { field, joinSections, type Page, paragraph, section, whatToDo } from '../../client/lines/page.ts';
 import { clusterRemedy, secretOf } from '../../engine/summary/clusterRemedies.ts';
 import { statusLine, READY_WORDS, readyCell } from '../page/readiness.ts';
 import { type Column, listTable } from '../page/table.ts';

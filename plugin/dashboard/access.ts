@@ -1,8 +1,6 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-
-/** Header with the token. There are no cookies, because browsers share them between ports. */
-const TOKEN_HEADER = 'x-convoy-token';
+import { TOKEN_HEADER } from '../../client/dashboard/protocol.ts';
 
 /** Decides which requests are answered. The page carries your rights, so listening on loopback is not enough protection. */
 export class Access {

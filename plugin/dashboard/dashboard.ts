@@ -11,11 +11,11 @@ import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { getNamed, getRelease } from '../../client/session/get.ts';
 import type { Session } from '../../client/session/session.ts';
 import { Access } from './access.ts';
-import { pageFiles } from './assets.ts';
-import { dataRoutes } from './routes.ts';
+import { pageFiles } from '../../client/dashboard/assets.ts';
+import { dataRoutes } from '../../client/dashboard/routes.ts';
 import { portOf, serve } from './server.ts';
-import { Watched } from './watched.ts';
-import { userOf } from './identity.ts';
+import { Watched } from '../../client/dashboard/watched.ts';
+import { userOf } from '../../client/dashboard/identity.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 
 /** The `dashboard` command: serves a page on this machine, with your kubeconfig and your rights, until Ctrl-C. */
@@ -36,7 +36,7 @@ export const dashboard: Command = async (call) => {
       cluster: await clusterName(call, session),
       server: session.server,
       user: await userOf(session.client),
-      namespace: watched.namespace,
+      namespace: watched.namespaces?.[0],
       isReadOnly: flags.readOnly,
       flags: session.kubectlFlags,
       version: CLIENT_VERSION,

@@ -3,34 +3,14 @@ import type { AddressInfo } from 'node:net';
 import { usageProblem } from '../../client/base/problem.ts';
 import { listenAt } from '../../runtime/web/listen.ts';
 import type { Access } from './access.ts';
+import { type Route, type Routes, HEADERS, bodyOf, InvalidRequest } from '../../client/dashboard/http.ts';
 
-/** Answers one request. */
-export type Route = (request: IncomingMessage, response: ServerResponse, url: URL) => Promise<void> | void;
-
-export interface Routes {
-  /** The page and its files, by path. Every other path that needs no token is the page, too: it finds its way itself. */
-  files: Readonly<Record<string, { type: string; content: string }>>;
-  /** Need the token. By method and path, such as `POST /api/action`. */
-  data: Readonly<Record<string, Route>>;
-}
-
-const HEADERS = {
-  'content-security-policy':
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
-    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
-  'x-content-type-options': 'nosniff',
-  'referrer-policy': 'no-referrer',
-  'cache-control': 'no-store',
-};
 const FIRST_PORT = 8900;
-/** Characters of a request. */
-const MAX_BODY = 64 * 1024;
-
 /** Listens on 127.0.0.1 only. @param wanted exactly this port; by default 8900 or the next free one */
 export async function serve(routes: Routes, access: Access, wanted: number | undefined): Promise<Server> {
   const server = createServer((request, response) => {
     void answer(request, response, { routes, access, server }).catch((error: unknown) => {
-      if (!response.headersSent) response.writeHead(500, HEADERS);
+      if (!response.headersSent) response.writeHead(error instanceof InvalidRequest ? 400 : 500, HEADERS);
       response.end(error instanceof Error ? error.message : String(error));
     });
   });
@@ -98,20 +78,4 @@ async function withoutToken(
   }
   if (!access.hasToken(request)) return { status: 401, content: 'the token is missing or not valid' };
   return routes.data[`${method} ${pathname}`] ?? { status: 404, content: 'not found' };
-}
-
-/** @throws RangeError if it is too long */
-export async function bodyOf(request: IncomingMessage): Promise<string> {
-  let body = '';
-  // The connection stays open for the answer.
-  for await (const part of request.setEncoding('utf8').iterator({ destroyOnReturn: false })) {
-    body += String(part);
-    if (body.length > MAX_BODY) throw new RangeError('the request is too long');
-  }
-  return body;
-}
-
-export function sendJson(response: ServerResponse, value: unknown): void {
-  response.writeHead(200, { 'content-type': 'application/json; charset=utf-8' });
-  response.end(JSON.stringify(value));
 }

@@ -1,8 +1,8 @@
 import { describe } from '../../api/object.ts';
 import { count, firstLines } from '../../api/text.ts';
 import { fieldChanges } from '../../client/compare/compare.ts';
-import { diffLines } from '../page/diffLines.ts';
-import { headline, joinSections, type Page } from '../page/page.ts';
+import { diffLines } from '../../client/lines/diffLines.ts';
+import { headline, joinSections, type Page } from '../../client/lines/page.ts';
 import { printable, wrap, type Tone } from '../../client/text/text.ts';
 import { type DiffAction, differs, type DiffReport, type ObjectDiff } from '../../client/diff/report.ts';
 

@@ -1,6 +1,6 @@
 import { count } from '../../api/text.ts';
 import type { Command } from '../cli/command.ts';
-import { joinSections, paragraph, type Page } from '../page/page.ts';
+import { joinSections, paragraph, type Page } from '../../client/lines/page.ts';
 import { withSession } from '../../client/session/session.ts';
 import { printResult } from '../page/print.ts';
 import { CONTENT_CHECKS } from './contentChecks.ts';
@@ -8,6 +8,7 @@ import { CONTROLLER_CHECKS } from './controllerChecks.ts';
 import { type Facts, readFacts } from './facts.ts';
 import type { Finding } from './finding.ts';
 import { WEBHOOK_CHECKS } from './webhookChecks.ts';
+import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
 
 const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS };
 
@@ -15,7 +16,8 @@ const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS };
 export const doctor: Command = async (call) => {
   const { flags, io } = call;
   const facts = await withSession(flags, io.env, (session) => readFacts(session, () => io.now()));
-  const results = Object.entries(isOnlyLocal(facts) ? CONTENT_CHECKS : CHECKS).map(([check, run]) => ({
+  const checks = { ...CHECKS, ...(facts.dashboards.length > 0 && DASHBOARD_CHECKS) };
+  const results = Object.entries(isOnlyLocal(facts) ? CONTENT_CHECKS : checks).map(([check, run]) => ({
     check,
     findings: run(facts),
   }));

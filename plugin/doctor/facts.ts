@@ -20,9 +20,13 @@ import { shippedManifests } from '../../client/base/shipped.ts';
 import { webhookTrouble } from '../install/webhookCheck.ts';
 import type { Session } from '../../client/session/session.ts';
 import { type Rule, rulesOf } from './rights.ts';
+import { DASHBOARD_NAME } from '../../api/dashboard.ts';
+import { missingClient } from '../install/dashboard.ts';
 
 /** A controller or a webhook in the cluster. */
 export interface Found {
+  /** Set if the Secret of the dashboard's client is missing: the command that creates it. */
+  createsClient?: string | undefined;
   deployment: Program;
   namespace: string;
   args: string[];
@@ -45,6 +49,7 @@ export interface Facts {
   crds: Map<string, KubeObject>;
   controllers: Found[];
   webhooks: Found[];
+  dashboards: Found[];
   leases: Lease[];
   /** Webhook configurations, by `kind name`. */
   configurations: Map<string, KubeObject>;
@@ -94,7 +99,14 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
         .map(async (deployment) => {
           const { namespace = '' } = deployment.metadata;
           const args = deployment.spec.template.spec.containers[0]?.args ?? [];
+          const login = args.findLast((arg) => arg.startsWith('--oidc-secret='))?.split('=')[1];
           return {
+            createsClient:
+              login &&
+              (await tolerant(
+                'the client of the dashboard',
+                missingClient(client, { namespace, name: login }),
+              )),
             deployment,
             namespace,
             args,
@@ -109,9 +121,10 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
           };
         }),
     );
-  const [controllers, webhooks] = await Promise.all([
+  const [controllers, webhooks, dashboards] = await Promise.all([
     foundOf('convoy-controller'),
     foundOf('convoy-webhook'),
+    foundOf(DASHBOARD_NAME),
   ]);
   const wanted = wantedFor(controllers);
   const find = (object: KubeObject): Promise<KubeObject | undefined> =>
@@ -127,6 +140,7 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
   ]);
   const namespace = controllers[0]?.namespace;
   return {
+    dashboards,
     now: now(),
     plugin: CLIENT_VERSION,
     kubernetes: serverVersionOf(body),

@@ -1,9 +1,11 @@
-import type { FleetAction, FleetActionSpec } from '../../api/fleet/action.ts';
+import type { FleetActionSpec } from '../../api/fleet/action.ts';
 import { actOnFleet } from '../../client/act/fleet.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { dataText, outputOf } from '../cli/printObjects.ts';
+import { outputOf } from '../cli/printObjects.ts';
+import { dataText } from '../../client/lines/data.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { withSession } from '../../client/session/session.ts';
+import { doneText } from '../../client/lines/fleetDone.ts';
 
 type Verb = FleetActionSpec['verb'];
 type Wish = Omit<FleetActionSpec, 'fleet' | 'verb' | 'reason' | 'actor'>;
@@ -56,13 +58,4 @@ function command(verb: Verb, wishOf: (invocation: Invocation) => Wish = () => ({
     io.stdout.write(output === 'table' ? doneText(action) : await dataText(action, output));
     return 0;
   };
-}
-
-export function doneText({ spec, metadata, status }: FleetAction): string {
-  const { namespace = '' } = metadata;
-  return [
-    `Fleet ${spec.fleet} in ${namespace}: ${status?.message ?? 'done'}.`,
-    `Follow it with: kubectl convoy fleet status ${spec.fleet} -n ${namespace} --watch`,
-    '',
-  ].join('\n');
 }

@@ -1,7 +1,8 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Command } from '../cli/command.ts';
-import { textOf, warnTo } from '../cli/io.ts';
+import { warnTo } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { asShown } from '../../client/session/controllers.ts';
 import { withSession } from '../../client/session/session.ts';
 import { readFleet } from '../../client/fleet/read.ts';
@@ -10,7 +11,7 @@ import { printResult } from '../page/print.ts';
 import { fleetPage } from './statusPage.ts';
 import { fleetTable } from './table.ts';
 import { whyPage } from './whyPage.ts';
-import { joinSections } from '../page/page.ts';
+import { joinSections } from '../../client/lines/page.ts';
 
 export const fleetGet = getObjects<Fleet>(RESOURCES.Fleet, fleetTable);
 

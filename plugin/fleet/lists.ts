@@ -6,7 +6,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import type { Command } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { isDataOutput, objectsText } from '../cli/printObjects.ts';
 import { printResult } from '../page/print.ts';
 import { type Column, table } from '../page/table.ts';
@@ -16,6 +16,7 @@ import { span } from '../../client/text/span.ts';
 import { usedSignals } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { stateCell } from './table.ts';
+import { verbText, newestFirst } from '../../client/lines/fleetActions.ts';
 
 type Row = KubeObject & { spec: { fleet: string } };
 
@@ -32,11 +33,6 @@ function listOf<T extends Row>(resource: ApiResource, columnsAt: (now: Date) => 
     else io.stdout.write(textOf(table(columnsAt(io.now()), own, { paint, width, headers: flags.headers })));
     return 0;
   };
-}
-
-export function newestFirst({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
-  const [first = '', second = ''] = [a.creationTimestamp, b.creationTimestamp];
-  return first === second ? b.name.localeCompare(a.name, 'en', { numeric: true }) : first < second ? 1 : -1;
 }
 
 /** `fleet rollouts NAME` */
@@ -63,27 +59,6 @@ function durationOf({ status = {} }: FleetRollout, now: Date): string {
   const { startedAt, endedAt } = status;
   const end = endedAt === undefined ? now.getTime() : Date.parse(endedAt);
   return startedAt === undefined ? '-' : span(end - Date.parse(startedAt));
-}
-
-/** The verb with the options that make it riskier. */
-export function verbText({
-  verb,
-  expedite,
-  skipCanary,
-  acceptLevels,
-  mayBypass,
-  wave,
-  application,
-}: FleetAction['spec']): string {
-  const options = [
-    application ?? false,
-    expedite === true && 'expedited',
-    skipCanary === true && 'canary skipped',
-    acceptLevels === true && 'levels accepted',
-    mayBypass === true && 'windows bypassed',
-    wave !== undefined && `wave ${wave}`,
-  ].filter((option) => option !== false);
-  return options.length === 0 ? verb : `${verb} (${options.join(', ')})`;
 }
 
 /** `fleet audit NAME`: who has decided what, and why. */

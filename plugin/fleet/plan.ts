@@ -7,7 +7,7 @@ import { planNext } from '../../engine/fleet/rollout/start.ts';
 import { missingAccounts, type PlannedWave } from '../../engine/fleet/members/waves.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import type { Command } from '../cli/command.ts';
-import { field, joinSections, type Page, paragraph } from '../page/page.ts';
+import { field, joinSections, type Page, paragraph } from '../../client/lines/page.ts';
 import { printResult } from '../page/print.ts';
 import { table } from '../page/table.ts';
 import { getNamed } from '../../client/session/get.ts';

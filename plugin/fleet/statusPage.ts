@@ -1,9 +1,8 @@
-import { limitText } from '../../api/duration.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import { storeKey } from '../../api/object.ts';
 import { count } from '../../api/text.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
-import { field, headline, joinSections, type Page } from '../page/page.ts';
+import { field, headline, joinSections, type Page } from '../../client/lines/page.ts';
 import { type Column, table } from '../page/table.ts';
 import { ago } from '../../client/text/text.ts';
 import { type FleetState, MAX_NAMED } from '../../client/fleet/read.ts';
@@ -11,6 +10,7 @@ import { fleetCondition } from './table.ts';
 import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import { span } from '../../client/text/span.ts';
 import { EXCEPT_FOR } from '../../api/storedPhrases.ts';
+import { type Wave, number, isBegun, waveState, soaked } from '../../client/lines/fleetWaves.ts';
 
 /** The page of `fleet status`: what the Fleet does, and how far each wave is. */
 export function fleetPage(state: FleetState, page: Page): string[] {
@@ -177,8 +177,6 @@ function gateText({ fleet, members }: FleetState): string {
   return `${gated}; ${count(unhealthy + unmeasured, 'member')} exempt: ${unhealthy} unhealthy before, ${unmeasured} unmeasured`;
 }
 
-type Wave = FleetRollout['spec']['waves'][number];
-
 function waves({ spec, status = {} }: FleetRollout, page: Page): string[] {
   const countsOf = ({ number: wave }: Wave) => status.waves?.find((counts) => counts.number === wave);
   const columns: Column<Wave>[] = [
@@ -203,34 +201,4 @@ function waves({ spec, status = {} }: FleetRollout, page: Page): string[] {
     { header: 'SOAKED', cell: (wave) => soaked(wave, status) },
   ];
   return table(columns, spec.waves, page);
-}
-
-function isBegun({ number: wave }: Wave, { wave: current = 0, state }: FleetRolloutStatus): boolean {
-  return wave <= current || state === 'Completed';
-}
-
-export function waveState(wave: Wave, status: FleetRolloutStatus): string {
-  const { wave: current = 0, state = 'Running', step = 'Waiting' } = status;
-  if (state === 'Completed' || wave.number < current) return 'Completed';
-  if (wave.number > current) return 'Waiting';
-  return state === 'Running' ? step : state;
-}
-
-export function soaked(wave: Wave, status: FleetRolloutStatus): string {
-  const { now = 0, healthyFrom = now } = status.clock ?? {};
-  const isEmpty = status.waves?.[wave.number]?.members === 0;
-  // A Fleet whose members ran the version from the start has completed it without a soak.
-  if (
-    !isBegun(wave, status) ||
-    status.mode === 'Expedited' ||
-    isEmpty ||
-    (status.state === 'Completed' && now === 0)
-  )
-    return '-';
-  const isCurrent = wave.number === status.wave && status.state !== 'Completed';
-  return `${isCurrent ? limitText((now - healthyFrom) * 1000) : wave.soak} of ${wave.soak}`;
-}
-
-function number(value: number): string {
-  return value.toLocaleString('en-US');
 }

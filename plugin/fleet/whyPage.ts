@@ -1,13 +1,13 @@
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
-import { count } from '../../api/text.ts';
-import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
+import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
-import { field, headline, type Page, paragraph } from '../page/page.ts';
+import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
 import { endText, leftBehind, leftOutText } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';
 import { fleetCondition } from './table.ts';
+import { failingText, lateText, nextText } from '../../client/lines/fleetWhy.ts';
 
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
 export function whyPage(state: FleetState & { causes: Causes }, page: Page): string[] {
@@ -98,53 +98,6 @@ function verdict(
     subject,
     ` waits for ${ageOf(waiting?.since, page.now)}: ${waiting?.message ?? `wave ${wave} begins`}${endText(waiting, page.now)}`,
   );
-}
-
-type Failing = NonNullable<FleetRolloutStatus['failing']>[number];
-
-export function failingText(
-  { member, region, signal, value, baseline, why }: Failing,
-  signals: readonly Signal[],
-): string {
-  const rule = signals.find(({ name }) => name === signal)?.rule;
-  const place = region === undefined ? member : `${member} in ${region}`;
-  if (why !== undefined) return `${place}: ${why}`;
-  if (signal === 'version' && rule === undefined) return `${place}: it does not run the version any more`;
-  if (signal === 'healthy' && value === 0 && rule === 'it must be healthy')
-    return `${place}: it is not healthy`;
-  if (value === undefined)
-    return rule === undefined
-      ? `${place}: it has not reported in time`
-      : `${place}: there is no data for ${signal}`;
-  const before = baseline === undefined ? '' : `, was ${baseline} before the update`;
-  const shown = Math.abs(value) === Number.MAX_VALUE ? 'is infinite' : value;
-  return `${place}: ${signal} ${shown}${before}; ${rule ?? 'it must pass again'}`;
-}
-
-export function lateText({
-  member,
-  region,
-  why,
-  detail,
-}: NonNullable<FleetRolloutStatus['late']>[number]): string {
-  return `${region === undefined ? member : `${member} in ${region}`}: ${why}${detail === undefined ? '' : `: ${detail}`}`;
-}
-
-export function nextText({ spec, status = {} }: FleetRollout): string {
-  const { wave = 0, mode, state } = status;
-  if (state === 'Paused') return 'no other member is updated until you resume, and nothing is rolled back';
-  const [current, next] = [
-    spec.waves[wave],
-    spec.waves.find(({ number, members }) => number > wave && members > 0),
-  ];
-  if (mode === 'Expedited') return 'the rollout is complete when all members run the version and are ready';
-  if (next === undefined || current === undefined)
-    return `the rollout is complete when wave ${wave} has held for ${current?.soak ?? '0s'}`;
-  const rest =
-    mode === 'CanaryFirst'
-      ? 'all other members start'
-      : `wave ${next.number} (${count(next.members, 'member')}) starts`;
-  return `${rest} when wave ${wave} has held for ${current.soak}`;
 }
 
 function commands({ fleet }: FleetState, rollout: FleetRollout, page: Page): string[] {

@@ -1,7 +1,9 @@
 import type { Command, Invocation } from '../cli/command.ts';
 import { asTrouble } from '../../client/base/explain.ts';
-import { textOf, warnTo } from '../cli/io.ts';
-import { dataText, outputOf } from '../cli/printObjects.ts';
+import { warnTo } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
+import { outputOf } from '../cli/printObjects.ts';
+import { dataText } from '../../client/lines/data.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { withSession } from '../../client/session/session.ts';

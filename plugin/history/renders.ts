@@ -1,11 +1,14 @@
-import { compareRenders, readRender, type ShownRender } from '../../client/history/renders.ts';
+import { compareRenders, readRender } from '../../client/history/renders.ts';
 import type { Invocation } from '../cli/command.ts';
-import { dataText, objectsText, outputOf } from '../cli/printObjects.ts';
+import { objectsText, outputOf } from '../cli/printObjects.ts';
+import { dataText } from '../../client/lines/data.ts';
 import { withSession } from '../../client/session/session.ts';
-import { printable, printableLines } from '../../client/text/text.ts';
+import { printable } from '../../client/text/text.ts';
 import { printResult } from '../page/print.ts';
-import { historyDiffData, historyDiffPage } from './pages.ts';
-import { nameOf, parseReference } from '../../client/history/stored.ts';
+import { historyDiffData } from './pages.ts';
+import { historyDiffPage } from '../../client/lines/historyDiff.ts';
+import { parseReference } from '../../client/history/stored.ts';
+import { renderText } from '../../client/lines/render.ts';
 
 /**
  * `release history NAME diff N M`: compares two stored renders.
@@ -40,10 +43,4 @@ export async function showValues({ flags, io, name = '' }: Invocation, which: st
   for (const note of notes) io.stderr.write(`Warning: ${printable(note)}\n`);
   io.stdout.write(await dataText(values, output === 'json' ? 'json' : 'yaml'));
   return 0;
-}
-
-export async function renderText({ named, objects, notes }: ShownRender): Promise<string> {
-  const documents = await Promise.all(objects.map((object) => dataText(object, 'yaml')));
-  const heading = [nameOf(named), ...notes].map((line) => `# ${line}\n`).join('');
-  return heading + documents.map((text) => `---\n${printableLines(text).join('\n')}`).join('');
 }

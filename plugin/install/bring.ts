@@ -22,6 +22,7 @@ import { type InstallRecord, writeRecord } from './record.ts';
 import { register } from './registration.ts';
 import { Steps } from './steps.ts';
 import { checkWebhook, isTrusted } from './webhookCheck.ts';
+import { loginSteps } from './dashboard.ts';
 
 export interface Change {
   call: Invocation;
@@ -73,6 +74,9 @@ export async function bring(
     for (const set of parts.healthRules) await applyThroughWebhook(client, set, options);
     return `for ${parts.healthRules.length} operators`;
   });
+  const { dashboard } = settings;
+  if (dashboard !== undefined)
+    await steps.run('login', () => loginSteps(client, settings.namespace, dashboard));
   return { leftOut, unserved };
 }
 

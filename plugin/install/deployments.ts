@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import { containerOf, installation, withContainer } from '../../engine/installation/installation.ts';
-import { mergedFlags } from '../../engine/installation/ownFlags.ts';
+import { mergedFlags, OF_CONTROLLER } from '../../engine/installation/ownFlags.ts';
 import { type Program, programState } from '../../engine/installation/programState.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
@@ -45,7 +45,7 @@ export function withOwnFlags(
   { before, found = [], given }: { before?: InstallRecord; found?: LivePrograms; given: readonly string[] },
 ): KubeObject[] {
   const earlier = before === undefined ? [] : installation(shippedManifests(), before.settings).programs;
-  return withRenderStore(
+  return withFlagsOfController(
     programs.map((program, index) => {
       const { name, args: shipped } = containerOf(program);
       const base = containerOf(earlier[index] ?? program).args;
@@ -57,19 +57,15 @@ export function withOwnFlags(
   );
 }
 
-/** The webhook warns about decrypted values in a registry, so it has to know where the controller stores renders. */
-function withRenderStore(programs: readonly KubeObject[]): KubeObject[] {
-  const isStore = (arg: string): boolean => arg.startsWith('--render-store=');
+function withFlagsOfController(programs: readonly KubeObject[]): KubeObject[] {
   const ofController =
-    programs
-      .map((program) => containerOf(program))
-      .find(({ name }) => name === 'controller')
-      ?.args.filter(isStore) ?? [];
+    programs.map((program) => containerOf(program)).find(({ name }) => name === 'controller')?.args ?? [];
   return programs.map((program) => {
     const { name, args } = containerOf(program);
-    return name === 'webhook'
-      ? withContainer(program, { args: [...args.filter((arg) => !isStore(arg)), ...ofController] })
-      : program;
+    const isCopied = (arg: string): boolean => OF_CONTROLLER[name]?.test(arg) === true;
+    return withContainer(program, {
+      args: [...args.filter((arg) => !isCopied(arg)), ...ofController.filter(isCopied)],
+    });
   });
 }
 

@@ -14,7 +14,7 @@ import { NAMESPACES } from '../../kube/resource.ts';
 import { serverVersion } from '../../kube/serverVersion.ts';
 import { isAlreadyExists, unless, unlessGone } from '../../kube/transport/errors.ts';
 import { reviewRelease } from '../../engine/admission/release.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { bring, type Change, requireVersion } from './bring.ts';
 import { findPrograms } from './deployments.ts';
 import { GitFiles } from './gitFiles.ts';

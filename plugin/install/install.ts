@@ -18,8 +18,8 @@ import {
 import { serverVersion } from '../../kube/serverVersion.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { whileConnected } from '../cli/connected.ts';
-import { textOf } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
+import { textOf } from '../../client/lines/text.ts';
+import { dataText } from '../../client/lines/data.ts';
 import { askGrant } from './askGrant.ts';
 import { bring, type Change, requireVersion } from './bring.ts';
 import { findPrograms } from './deployments.ts';

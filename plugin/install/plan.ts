@@ -17,6 +17,7 @@ import { withOwnFlags } from './deployments.ts';
 import { defaultImage, pullSecretsOf } from './image.ts';
 import type { InstallRecord } from './record.ts';
 import { Steps } from './steps.ts';
+import { readDashboardFlags } from './dashboard.ts';
 
 export interface Plan {
   parts: Installation;
@@ -91,6 +92,7 @@ export function settingsOf(
     architectures: flags.architectures.length > 0 ? flags.architectures : before?.settings.architectures,
     webhookPort: flags.webhookPort ?? before?.settings.webhookPort,
     receivesPushes: flags.receivePushes ?? before?.settings.receivesPushes,
+    dashboard: readDashboardFlags(flags, before?.settings.dashboard),
   };
 }
 

@@ -5,7 +5,7 @@ import type { Command } from '../cli/command.ts';
 import { outputOf } from '../cli/printObjects.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
-import type { Page } from '../page/page.ts';
+import type { Page } from '../../client/lines/page.ts';
 import { printResult } from '../page/print.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { printable, wrap, type Tone } from '../../client/text/text.ts';

@@ -1,7 +1,8 @@
 import { getNamed } from '../../client/session/get.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { textOf, warnTo } from '../cli/io.ts';
+import { warnTo } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { isDataOutput, objectsText, objectText } from '../cli/printObjects.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import type { ListTable } from './table.ts';

@@ -1,7 +1,7 @@
 import type { Invocation } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
-import type { Page } from './page.ts';
+import { textOf } from '../../client/lines/text.ts';
+import { dataText } from '../../client/lines/data.ts';
+import type { Page } from '../../client/lines/page.ts';
 
 /** Prints a page, or its data with `-o json` or `-o yaml`. */
 export async function printResult(

@@ -3,7 +3,7 @@ import { timestamp } from '../../engine/status/conditions.ts';
 import { printable, wrap } from '../../client/text/text.ts';
 import type { Invocation } from '../cli/command.ts';
 import { Live } from '../cli/live.ts';
-import type { Page } from './page.ts';
+import type { Page } from '../../client/lines/page.ts';
 
 /** How often times are drawn again. */
 const CLOCK_MS = 1000;

@@ -1,5 +1,5 @@
 import { ageOf } from '../../client/text/text.ts';
-import type { Page } from './page.ts';
+import type { Page } from '../../client/lines/page.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Cell } from './table.ts';
 import type { Readiness } from '../../client/state/readiness.ts';

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
-import type { Paint } from '../cli/paint.ts';
+import type { Paint } from '../../client/lines/text.ts';
 import { cut, printable, textWidth, type Tone } from '../../client/text/text.ts';
 
 export interface Cell {

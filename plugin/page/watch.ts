@@ -2,7 +2,7 @@ import type { Release } from '../../api/release.ts';
 import type { Invocation } from '../cli/command.ts';
 import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
-import type { Page } from './page.ts';
+import type { Page } from '../../client/lines/page.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { showProgress, type ProgressLines } from './progress.ts';

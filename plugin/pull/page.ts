@@ -2,7 +2,7 @@ import { firstLines, count } from '../../api/text.ts';
 import type { CommitsDiff } from '../../client/pull/diffCommits.ts';
 import { printable } from '../../client/text/text.ts';
 import type { Effect } from '../../client/pull/effects.ts';
-import { unifiedDiff } from '../page/diffLines.ts';
+import { unifiedDiff } from '../../client/lines/diffLines.ts';
 
 /** A heading of our own, and lines that may contain the text of manifests. */
 export interface Block {

@@ -21,7 +21,7 @@ import { serverTime } from '../../client/session/serverTime.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
 import { span } from '../../client/text/span.ts';
 import { printable } from '../../client/text/text.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { objectText, outputOf } from '../cli/printObjects.ts';
 import { namedObject } from './namedObject.ts';
 import { checkPaths, pointerOf } from './editedPaths.ts';

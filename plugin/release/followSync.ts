@@ -3,14 +3,15 @@ import type { Release } from '../../api/release.ts';
 import type { Invocation } from '../cli/command.ts';
 import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
+import { dataText } from '../../client/lines/data.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { type Asked, requestSync, SyncFollower, type SyncState } from '../../client/act/sync.ts';
 import { showProgress } from '../page/progress.ts';
-import { askedData, askedText } from './asked.ts';
+import { askedData } from './asked.ts';
+import { askedText } from '../../client/lines/asked.ts';
 import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
 import { readEnding } from '../../api/syncResult.ts';
 

@@ -1,5 +1,5 @@
 import type { HookStatus } from '../../api/release.ts';
-import type { Page } from '../page/page.ts';
+import type { Page } from '../../client/lines/page.ts';
 import { type Column, table } from '../page/table.ts';
 import { span } from '../../client/text/span.ts';
 import { ago, type Tone } from '../../client/text/text.ts';

@@ -3,9 +3,9 @@ import { usageProblem } from '../../client/base/problem.ts';
 import { parseReference } from '../../client/history/stored.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { objectText, outputOf } from '../cli/printObjects.ts';
-import { pinnedLines, resumedLines, suspendedLines, unpinnedLines } from './asked.ts';
+import { pinnedLines, resumedLines, suspendedLines, unpinnedLines } from '../../client/lines/asked.ts';
 
 /** `release pin NAME --to RENDER --reason TEXT`: pins the Release to a stored render. */
 export const releasePin: Command = async (call) => {

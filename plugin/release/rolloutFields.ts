@@ -1,9 +1,8 @@
 import { limitText } from '../../api/duration.ts';
-import { DEFAULTS } from '../../api/limits.ts';
 import type { AllowedDrift, Release, RolloutStatus, Stranded } from '../../api/release.ts';
 import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { probationEnd } from '../../engine/rollout/probation.ts';
-import { field, type Page } from '../page/page.ts';
+import { field, type Page } from '../../client/lines/page.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, ago, shortDigest } from '../../client/text/text.ts';
@@ -11,8 +10,10 @@ import { unprunedLines } from '../../engine/status/unpruned.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { conditionOf, timestamp } from '../../engine/status/conditions.ts';
 import { judgesStranded } from '../../engine/status/stranded.ts';
-import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
+import { rollbackTarget, deadlineMsOf } from '../../engine/rollout/rollout.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
+import { thenText, deadlineOf } from '../../client/lines/deadline.ts';
+import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits, the rollout and the prune of a Release, as far as it has them. */
 export function rolloutFields(release: Release, page: Page): string[] {
@@ -43,13 +44,14 @@ export function rolloutLine(release: Release): string | undefined {
   return `${state} (${shortDigest(renderRef)})${until}${message === '' ? '' : `: ${message}`}`;
 }
 
-/** The field manager that last wrote a field of the spec, and when. The API server does not record the user. */
-function writtenText(release: Release, name: string, now: Date): string {
+/** Who has set a field of the spec, and when. Without the webhook, only the field manager is known. */
+function writtenText(release: Release, name: 'pin' | 'suspend', now: Date): string {
+  const user = release.metadata.annotations?.[name === 'pin' ? PINNED_BY : SUSPENDED_BY];
   const entry = managedFieldsOf(release).find(
     ({ fieldsV1 }) => fieldsV1?.['f:spec']?.[`f:${name}`] !== undefined,
   );
   const { manager, time } = entry ?? {};
-  return manager === undefined || time === undefined ? '' : ` (set by ${manager}, ${ago(time, now)})`;
+  return manager === undefined || time === undefined ? '' : ` (set by ${user ?? manager}, ${ago(time, now)})`;
 }
 
 function suspendedText(release: Release, now: Date): string {
@@ -131,14 +133,6 @@ function wentBackTo({ status = {} }: Release): string {
   return ` to ${shortDigest(renderRef)}${number === undefined ? '' : ` (history ${number})`}${isThere ? '' : ', which is not completely applied yet'}`;
 }
 
-/** Times are in milliseconds since the epoch. */
-export interface TimeLimit {
-  since: number;
-  until: number;
-  /** What happens at `until`. */
-  outcome: string;
-}
-
 /** With these reasons, the version waits for its turn, or is rejected. */
 const HELD: ReadonlySet<string> = new Set([
   'WaitingForSync',
@@ -157,29 +151,6 @@ function isHeld(release: Release): boolean {
   if (reason !== 'WaitingForHook' && reason !== 'HookFailed') return HELD.has(reason);
   const begun = release.status?.hooks?.filter(({ state }) => state === 'Running' || state === 'Failed') ?? [];
   return begun.length > 0 && begun.every(({ phase }) => phase === 'preSync' || phase === 'syncFailed');
-}
-
-/** With these reasons, the version is on the cluster and not healthy, so its deadline counts. */
-const TIMED: ReadonlySet<string> = new Set([
-  'Progressing',
-  'Degraded',
-  'WaitingForWaveHealth',
-  'WaitingForStage',
-  'RolloutFailed',
-]);
-
-/**
- * The deadline of the rollout, if something happens then.
- * @param goesBack whether a rollout that a wave has failed is still rolled back
- */
-export function rolloutDeadline(release: Release, goesBack = false): TimeLimit | undefined {
-  const { rollout } = release.status ?? {};
-  if (rollout === undefined || release.spec.pin !== undefined || !TIMED.has(readinessOf(release).reason))
-    return undefined;
-  const until = deadlineOf(release, rollout);
-  const isOpen = rollout.state === 'Progressing' || (rollout.state === 'Failed' && goesBack);
-  if (until === undefined || !isOpen) return undefined;
-  return { since: Date.parse(rollout.startedAt), until, outcome: thenText(release, rollout) };
 }
 
 /** With these reasons, a reconcile ends before it decides the rollout. A pin needs no source. */
@@ -245,18 +216,4 @@ function progress(release: Release, rollout: RolloutStatus, now: Date): string[]
   return [
     `The deadline of ${limitText(limit)} passed ${span(-left)} ago. If an object is Progressing or Degraded, ${thenText(release, rollout)}`,
   ];
-}
-
-function thenText({ spec, status = {} }: Release, { renderRef }: RolloutStatus): string {
-  const policy = spec.failurePolicy?.rollback ?? DEFAULTS.rollback;
-  if (!rollsBack(policy)) return 'the rollout fails and the version stays applied';
-  const target = rollbackTarget(status.lastHealthy?.renderRef, renderRef);
-  if ('none' in target) return `the rollout fails and the version stays applied: ${target.none}`;
-  const number = status.history?.find((entry) => entry.renderRef === target.renderRef)?.number;
-  return `the Release is rolled back to ${number === undefined ? shortDigest(target.renderRef) : `#${number} of its history`}`;
-}
-
-function deadlineOf(release: Release, { startedAt }: RolloutStatus): number | undefined {
-  const limit = deadlineMsOf(release);
-  return limit === undefined ? undefined : Date.parse(startedAt) + limit;
 }

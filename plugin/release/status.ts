@@ -1,5 +1,6 @@
 import type { Command } from '../cli/command.ts';
-import { textOf, warnTo } from '../cli/io.ts';
+import { warnTo } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { isDataOutput, objectText } from '../cli/printObjects.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { asShown } from '../../client/session/controllers.ts';

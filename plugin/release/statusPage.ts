@@ -4,7 +4,7 @@ import { describe } from '../../api/object.ts';
 import type { HealthCounts, Release, RenderRecord } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
 import { summarise } from '../../engine/health/assessment.ts';
-import { field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
+import { field, joinSections, type Page, paragraph, section, whatToDo } from '../../client/lines/page.ts';
 import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
 import { statusLine, READY_WORDS } from '../page/readiness.ts';
 import { type Column, table } from '../page/table.ts';

@@ -1,11 +1,13 @@
 import type { Command } from '../cli/command.ts';
 import { warnTo } from '../cli/io.ts';
-import { dataText, outputOf } from '../cli/printObjects.ts';
+import { outputOf } from '../cli/printObjects.ts';
+import { dataText } from '../../client/lines/data.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { asShown } from '../../client/session/controllers.ts';
 import { withSession } from '../../client/session/session.ts';
 import { requestSync } from '../../client/act/sync.ts';
-import { askedData, askedText } from './asked.ts';
+import { askedData } from './asked.ts';
+import { askedText } from '../../client/lines/asked.ts';
 
 /** `release sync NAME`: requests a sync, and with --wait waits for its result. */
 export const releaseSync: Command = async (invocation) => {

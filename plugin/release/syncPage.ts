@@ -3,7 +3,7 @@ import type { SyncRequest } from '../../api/syncRequest.ts';
 import { printable } from '../../client/text/text.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
 import { count } from '../../api/text.ts';
-import { headline, type Page, paragraph } from '../page/page.ts';
+import { headline, type Page, paragraph } from '../../client/lines/page.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { type WaveState, waveStates } from '../../client/state/waveStates.ts';

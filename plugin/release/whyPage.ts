@@ -6,14 +6,16 @@ import { describe } from '../../api/object.ts';
 import type { HookStatus, Release } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { STATES } from '../../engine/summary/standing.ts';
-import { field, headline, joinSections, type Page, paragraph, whatToDo } from '../page/page.ts';
+import { field, headline, joinSections, type Page, paragraph, whatToDo } from '../../client/lines/page.ts';
 import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
 import { reasonOf, standingIn } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, printable, shortDigest } from '../../client/text/text.ts';
-import { durationOf, observedData, timeOf } from '../waves/page.ts';
+import { durationOf, observedData } from '../waves/page.ts';
+import { timeOf } from '../../client/lines/waveTime.ts';
 import { hookTable } from './hookTable.ts';
-import { rolloutDeadline, rolloutFields } from './rolloutFields.ts';
+import { rolloutFields } from './rolloutFields.ts';
+import { rolloutDeadline } from '../../client/lines/deadline.ts';
 import {
   isMissing,
   nextStep,

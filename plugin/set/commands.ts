@@ -4,10 +4,11 @@ import { count } from '../../api/text.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
 import { approvePrune, readSet, type SetState } from '../../client/sets/read.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { textOf, warnTo } from '../cli/io.ts';
+import { warnTo } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { objectText, outputOf } from '../cli/printObjects.ts';
 import { getObjects } from '../page/list.ts';
-import type { Page } from '../page/page.ts';
+import type { Page } from '../../client/lines/page.ts';
 import { setPage, setTable } from './pages.ts';
 
 export const setGet = getObjects<ReleaseSet>(RESOURCES.ReleaseSet, setTable);

@@ -5,23 +5,12 @@ import type { SetPlan } from '../../client/sets/plan.ts';
 import { culpritsOf, type Grid, gridOf, type SetState, originOf } from '../../client/sets/read.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { ageOf } from '../../client/text/text.ts';
-import { conditionOf } from '../../engine/status/conditions.ts';
-import { field, headline, joinSections, type Page, paragraph, section } from '../page/page.ts';
+import { field, headline, joinSections, type Page, paragraph, section } from '../../client/lines/page.ts';
 import { type Cell, type Column, table, listTable } from '../page/table.ts';
+import { readyOf } from '../../client/lines/setReady.ts';
 
 /** More columns than this do not fit a terminal. */
 const MAX_COLUMNS = 8;
-
-export function readyOf({ metadata, status }: ReleaseSet): {
-  isReady: boolean;
-  reason: string;
-  message: string;
-} {
-  const ready = conditionOf(status?.conditions, 'Ready');
-  if (ready === undefined || ready.observedGeneration !== metadata.generation)
-    return { isReady: false, reason: 'Progressing', message: 'the controller has not seen this spec yet' };
-  return { isReady: ready.status === 'True', reason: ready.reason, message: ready.message };
-}
 
 export const setTable = listTable<ReleaseSet>((wide, now) => {
   const columns: Column<ReleaseSet>[] = [

@@ -10,7 +10,7 @@ import { waysOut } from '../../client/sets/waysOut.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import type { WhyRequest } from '../../client/why/readWhy.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
-import { field, joinSections, type Page, paragraph, section } from '../page/page.ts';
+import { field, joinSections, type Page, paragraph, section } from '../../client/lines/page.ts';
 import { verdict } from './pages.ts';
 
 const NAMED = 20;

@@ -2,7 +2,7 @@ import { formatDuration, limitText } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import type { Gate, ObservedObject } from '../../engine/waves/gate.ts';
-import { headline, joinSections, type Page, paragraph } from '../page/page.ts';
+import { headline, joinSections, type Page, paragraph } from '../../client/lines/page.ts';
 import type { ProgressLines } from '../page/progress.ts';
 import { READY_WORDS } from '../page/readiness.ts';
 import { type Cell, type Column, table, type TableOptions } from '../page/table.ts';
@@ -16,6 +16,7 @@ import {
 } from '../../client/state/waveStates.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, ago, type Tone } from '../../client/text/text.ts';
+import { timeOf } from '../../client/lines/waveTime.ts';
 
 /** One line for each wave, or one for a Release without waves. The text changes only if the state does. */
 export function waveLines(
@@ -169,11 +170,6 @@ function standingData(standing: WaveStanding): Record<string, unknown> {
 export function observedData({ key, health }: ObservedObject): Record<string, unknown> {
   if (health === undefined) return { ...key };
   return { ...key, state: health.state, message: health.message, since: timeOf(health.since) };
-}
-
-/** Formats milliseconds since the epoch as RFC 3339. */
-export function timeOf(ms: number | undefined): string | undefined {
-  return ms === undefined ? undefined : new Date(ms).toISOString();
 }
 
 export function durationOf(ms: number | undefined): string | undefined {

@@ -8,7 +8,7 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { planInput } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
 import { planOffline, type PlanReport, type PlanStage, type PlanWave } from '../offline/plan.ts';
-import { joinSections, type Page, section } from '../page/page.ts';
+import { joinSections, type Page, section } from '../../client/lines/page.ts';
 import { cut, printable, wrap } from '../../client/text/text.ts';
 import { withoutDecrypted } from '../offline/decrypted.ts';
 import { printResult } from '../page/print.ts';

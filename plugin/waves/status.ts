@@ -1,8 +1,10 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { Command } from '../cli/command.ts';
-import { textOf, warnTo } from '../cli/io.ts';
-import { dataText, outputOf } from '../cli/printObjects.ts';
+import { warnTo } from '../cli/io.ts';
+import { textOf } from '../../client/lines/text.ts';
+import { outputOf } from '../cli/printObjects.ts';
+import { dataText } from '../../client/lines/data.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { asShown } from '../../client/session/controllers.ts';
 import { getRelease } from '../../client/session/get.ts';

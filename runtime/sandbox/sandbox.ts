@@ -11,6 +11,8 @@ export interface SandboxLimits {
   timeoutMs: number;
   /** Whether the job may write temporary files and start programs. */
   mayRunPrograms?: boolean;
+  /** Set if the job may connect to servers, with the variables that it needs for that. */
+  network?: { env: Readonly<Record<string, string>> };
 }
 
 /** The process was ended, because the job took too much time or memory. */
@@ -54,13 +56,14 @@ export class Sandbox {
       // V8 describes the end of its memory on stderr, which is our log.
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
       // As in the main process: by default, the C library keeps freed memory for each thread.
-      env: { TMPDIR: tmpdir(), MALLOC_ARENA_MAX: '2' },
+      env: { ...limits.network?.env, TMPDIR: tmpdir(), MALLOC_ARENA_MAX: '2' },
       execArgv: [
         `--max-old-space-size=${limits.heapMiB}`,
         `--max-semi-space-size=${NURSERY_MIB}`,
         '--permission',
         '--allow-fs-read=*',
         ...(limits.mayRunPrograms === true ? PROGRAM_RIGHTS : []),
+        ...(limits.network === undefined ? [] : ['--allow-net']),
         '--no-warnings',
       ],
     });

@@ -48,7 +48,11 @@ export async function unpackedImage(): Promise<UnpackedImage> {
 
 /** The image, built as by `make image` but not compressed, and unpacked. */
 export async function packedImage(): Promise<UnpackedImage & { archive: string }> {
-  const folder = await cached('image', [...BASE_SOURCES, 'dist/image/**/*.js'], packAndUnpack);
+  const folder = await cached(
+    'image',
+    [...BASE_SOURCES, 'tools/programs/sops/go.mod', 'dist/image/**/*.js'],
+    packAndUnpack,
+  );
   const { config } = await describe(folder);
   const root = join(folder, 'root');
   return { root, bundles: join(root, config.WorkingDir), archive: join(folder, 'image.tar'), config };

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Message } from '../../plugin/dashboard/protocol.ts';
+import type { Message } from '../../client/dashboard/protocol.ts';
 import type { Cluster } from '../controlplane/cluster.ts';
 import { onCluster } from '../controlplane/onCluster.ts';
 import { useConvoy } from '../integration/plugin/plugin.ts';

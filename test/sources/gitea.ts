@@ -57,7 +57,7 @@ ENABLED = false
   await run(
     program,
     command(
-      'admin user create --username team --random-password --email team@example.com --must-change-password=false',
+      'admin user create --admin --username team --random-password --email team@example.com --must-change-password=false',
     ),
     options,
   );

@@ -41,7 +41,11 @@ export class ProgramProcess {
    * @param name folder of the program
    * @param command returns the command line that runs it
    */
-  protected constructor(name: 'controller' | 'webhook', args: readonly string[], command = tied) {
+  protected constructor(
+    name: 'controller' | 'webhook' | 'dashboard',
+    args: readonly string[],
+    command = tied,
+  ) {
     this.#name = name;
     this.#child = spawn(...command(join(IMAGE, name, 'main.js'), args), {
       stdio: ['ignore', 'pipe', 'pipe'],

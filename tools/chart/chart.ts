@@ -3,9 +3,15 @@ import { join } from 'node:path';
 import { stringify } from 'yaml';
 import type { KubeObject } from '../../api/object.ts';
 import { SYNC_WAVE_WEBHOOK } from '../../engine/admission/registration.ts';
-import { DEFAULT_WEBHOOK_PORT, installation } from '../../engine/installation/installation.ts';
+import {
+  DEFAULT_WEBHOOK_PORT,
+  installation,
+  type Manifests,
+} from '../../engine/installation/installation.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { readManifests } from '../generate/readManifests.ts';
+import { DASHBOARD_NAME } from '../../api/dashboard.ts';
+import { OF_CONTROLLER } from '../../engine/installation/ownFlags.ts';
 
 /** The Helm chart that `make chart` writes. */
 const CHART_FOLDER = join(import.meta.dirname, '..', '..', 'dist', 'chart', 'convoy');
@@ -47,8 +53,35 @@ export async function writeChart(
     join(folder, 'templates', 'health-rules.yaml'),
     `{{- if .Values.healthRules }}\n${documents(healthRules)}{{- end }}\n`,
   );
+  await writeFile(join(folder, 'templates', 'dashboard.yaml'), dashboardTemplate(manifests));
   await writeFile(join(folder, 'templates', 'ca.yaml'), CA);
   return folder;
+}
+
+/** Without a group, the ClusterRole would allow every group. */
+const GROUP_CHECKS = `{{- if not .Values.dashboard.groups }}{{ fail "set dashboard.groups" }}{{ end }}
+{{- range .Values.dashboard.groups }}{{ if hasPrefix "system:" . }}{{ fail "dashboard.groups may not start with system:" }}{{ end }}{{ end }}`;
+
+function dashboardTemplate(manifests: Manifests): string {
+  const required = (name: string): string =>
+    `{{ required \`set dashboard.${name}\` .Values.dashboard.${name} }}`;
+  const dashboard = {
+    url: required('url'),
+    issuer: required('oidcIssuer'),
+    secret: required('oidcSecret'),
+    groups: ['MORE dashboard.groups'],
+  };
+  const isOwn = ({ metadata }: KubeObject): boolean => metadata.name.startsWith(DASHBOARD_NAME);
+  const [limited = '', wide = ''] = [true, false].map((isNamespaced) => {
+    const parts = installation(manifests, { ...SETTINGS, isNamespaced, dashboard });
+    return template({
+      ...parts,
+      access: parts.access.filter(isOwn),
+      programs: parts.programs.filter(isOwn),
+      webhooks: [],
+    }).replace(/--groups=.*/, '{{ print "--groups=" (toJson .Values.dashboard.groups) | quote }}');
+  });
+  return `{{- if (.Values.dashboard).url }}\n${GROUP_CHECKS}\n{{- if .Values.namespaced }}\n${limited}{{- else }}\n${wide}{{- end }}\n{{- end }}\n`;
 }
 
 /** The namespace is created by Helm. */
@@ -75,8 +108,13 @@ function template({ access, programs, webhooks }: ReturnType<typeof installation
         `{{- if ne (int .Values.webhook.port) ${DEFAULT_WEBHOOK_PORT} }}\n$1- --listen=:{{ .Values.webhook.port }}\n{{- end }}`,
       )
       .replaceAll(
-        /^( *)- RENDER-STORE$/gm,
-        '{{- range .Values.controller.args }}{{ if hasPrefix "--render-store=" . }}\n$1- {{ . | quote }}\n{{- end }}{{ end }}',
+        /^( *)- OF-CONTROLLER (\w+)$/gm,
+        (_, space: string, name: string) =>
+          `{{- range .Values.controller.args }}{{ if regexMatch "${OF_CONTROLLER[name]?.source ?? ''}" . }}\n${space}- {{ . | quote }}\n{{- end }}{{ end }}`,
+      )
+      .replaceAll(
+        /^( *)- DASHBOARD-URL$/gm,
+        '{{- with (.Values.dashboard).url }}\n$1- --dashboard-url={{ . }}\n{{- end }}',
       )
       .replace(
         /^ *- --default-service-account=.*$/m,
@@ -113,7 +151,8 @@ function withValues(object: KubeObject): KubeObject {
       : [...holder[field], `MORE ${own.name}.${field}`];
   const args = [
     ...own.args,
-    ...(own.name === 'webhook' ? ['LISTEN', 'RENDER-STORE'] : []),
+    ...(own.name === 'webhook' ? ['LISTEN'] : []),
+    own.name === 'controller' ? 'DASHBOARD-URL' : `OF-CONTROLLER ${own.name}`,
     `MORE ${own.name}.args`,
   ];
   const podSpec = {

@@ -29,3 +29,15 @@ webhook:
   port: 8443
   # Gives wave annotations to objects that other tools create. GKE Autopilot refuses it.
   syncWave: true
+# The dashboard for a team (docs/guides/shared-dashboard.md). It runs only if it has an address.
+dashboard:
+  url: ''
+  oidcIssuer: ''
+  # A Secret with client-id and client-secret.
+  oidcSecret: convoy-oidc
+  groups: []
+  # Such as [--oidc-name-claim=preferred_username].
+  args: []
+  env: []
+  volumes: []
+  volumeMounts: []

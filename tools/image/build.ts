@@ -4,6 +4,8 @@ import { basename, dirname, join } from 'node:path';
 import { build as bundle, type Plugin } from 'esbuild';
 import { ALIASES } from '../bundle/aliases.ts';
 import { inAscii } from '../bundle/ascii.ts';
+import { dashboardPage } from '../bundle/dashboardPage.ts';
+import { shippedManifests } from '../bundle/shippedManifests.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
 /** Content of the image: a folder for each program, with its main.js. */
@@ -17,6 +19,7 @@ interface Program {
 
 const PROGRAMS: Readonly<Record<string, Program>> = {
   controller: { worker: 'controller/render/worker.ts', nurseryMiB: 8 },
+  dashboard: { worker: 'dashboard/data/worker.ts', nurseryMiB: 4 },
   webhook: { worker: 'webhook/review/worker.ts', nurseryMiB: 2 },
 };
 
@@ -46,7 +49,7 @@ const COMMONJS = [
 /**
  * Bundles the programs that run in a cluster. The bundles start faster and use a third less memory than the
  * sources.
- * @returns the folder with `controller/main.js` and `webhook/main.js`, which are executable if Node 26 is on
+ * @returns the folder with the `main.js` of each program, which are executable if Node 26 is on
  * the PATH
  */
 export async function buildImage(outdir = IMAGE_FOLDER): Promise<string> {
@@ -77,7 +80,7 @@ async function buildProgram(name: string, program: Program, outdir: string): Pro
     minifySyntax: true,
     legalComments: 'linked',
     banner: { js: `${hashbang(program)}\n${COMMONJS}` },
-    plugins: [rarelyNeeded, workerFiles, lazyBuiltIns],
+    plugins: [dashboardPage, shippedManifests, rarelyNeeded, workerFiles, lazyBuiltIns],
     logLevel: 'warning',
     outdir,
     write: false,
@@ -119,7 +122,7 @@ const lazyBuiltIns: Plugin = {
 const workerFiles: Plugin = {
   name: 'worker-files',
   setup(build) {
-    build.onLoad({ filter: /\/(controller|webhook)\/.*\.ts$/ }, async ({ path }) => {
+    build.onLoad({ filter: /\/(controller|webhook|dashboard)\/.*\.ts$/ }, async ({ path }) => {
       const source = await readFile(path, 'utf8');
       const contents = source.replaceAll(WORKER_URL, (_, name: string) => {
         return `new URL('./${workerName(join(dirname(path), name))}.js', import.meta.url)`;

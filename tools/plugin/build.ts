@@ -1,8 +1,8 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { programOf } from './chunks.ts';
-import { dashboardPage } from './dashboardPage.ts';
-import { shippedManifests } from './shippedManifests.ts';
+import { dashboardPage } from '../bundle/dashboardPage.ts';
+import { shippedManifests } from '../bundle/shippedManifests.ts';
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'plugin');
 

@@ -8,6 +8,7 @@ import { allowerAnnotations } from './allowedBy.ts';
 import { actorPatch, editorAnnotations, type MutableRequest, ownerPatch, versionPatch } from './fleet.ts';
 import { requesterAnnotations } from './requestedBy.ts';
 import { type ReleasesByLabels, waveAnnotations } from './syncWave.ts';
+import { actorName, holderAnnotations } from './actor.ts';
 
 export interface MutateServices {
   releases: ReleasesByLabels;
@@ -26,16 +27,19 @@ export async function mutate(
   { releases, fleets, access, controllerUsers }: MutateServices,
 ): Promise<AdmissionDecision> {
   if (request.object === undefined || isExempt(request, controllerUsers)) return ALLOWED;
+  const signed = { ...request, user: actorName(request) };
   const wanted = {
     ...waveAnnotations(request, releases),
-    ...(is('Release', request) ? { ...requesterAnnotations(request), ...allowerAnnotations(request) } : {}),
-    ...(is('Fleet', request) ? editorAnnotations(request) : {}),
+    ...(is('Release', request)
+      ? { ...requesterAnnotations(signed), ...allowerAnnotations(signed), ...holderAnnotations(signed) }
+      : {}),
+    ...(is('Fleet', request) ? editorAnnotations(signed) : {}),
   };
   const { patch: version, warnings } = await versionPatch(request, fleets, access);
   const patch = [
     ...(request.emptied ?? []).map((path) => ({ op: 'add' as const, path, value: {} })),
     ...annotationPatch(request.object.metadata.annotations, wanted),
-    ...(is('FleetAction', request) ? [...actorPatch(request), ...ownerPatch(request, fleets)] : []),
+    ...(is('FleetAction', request) ? [...actorPatch(signed), ...ownerPatch(request, fleets)] : []),
     ...version,
   ];
   return { allowed: true, patch, ...(warnings.length > 0 && { warnings }) };

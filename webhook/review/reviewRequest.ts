@@ -5,7 +5,7 @@ import { emptiedMaps, nullWarnings } from '../../engine/admission/lostNulls.ts';
 import type { Review } from '../../engine/admission/review.ts';
 import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
-import { isMap } from '../../engine/objects/value.ts';
+import { isMap, sameJson } from '../../engine/objects/value.ts';
 import { isUnchanged } from './unchanged.ts';
 import { type AdmissionRequest, MalformedReview, readReview } from './admissionReview.ts';
 import { isTooDeep } from './json.ts';
@@ -27,6 +27,8 @@ export interface ReviewedRequest extends AdmissionRequest {
   review: Review | undefined;
   /** Whether the version or the mode of a Fleet changes. */
   isFleetEdit?: boolean;
+  /** Whether this request sets or keeps the pin and the suspension of a Release; undefined for one that it does not have. */
+  holds?: Record<'pin' | 'suspend', 'set' | 'kept' | undefined>;
   /** The Fleet that an action is for. */
   fleet?: string;
   /** The custom verb on that Fleet that the action needs, or can use. */
@@ -64,6 +66,7 @@ export async function reviewRequest(
     isFleetEdit: isFleetEdit(object, oldObject),
     ...(object !== undefined && places.length > 0 && { slots: slotsOf(places, object, oldObject) }),
     ...fleetOf(object),
+    ...holdsIn(object, oldObject),
     ...(kind.group === GROUP &&
       object !== undefined &&
       (isValidated
@@ -77,6 +80,20 @@ function isFleetEdit(object: KubeObject | undefined, oldObject: KubeObject | und
   const { spec, spec: { version, mode } = {} } = object as Partial<Fleet>;
   const { spec: before } = (oldObject ?? {}) as Partial<Fleet>;
   return spec !== undefined && (version !== before?.version || mode !== before?.mode);
+}
+
+function holdsIn(
+  object: KubeObject | undefined,
+  oldObject: KubeObject | undefined,
+): Pick<ReviewedRequest, 'holds'> {
+  const [now = {}, before = {}] = [object, oldObject].map((one) =>
+    isMap(one?.['spec']) ? one['spec'] : undefined,
+  );
+  const change = (...fields: string[]): 'set' | 'kept' =>
+    fields.every((field) => sameJson(now[field], before[field])) ? 'kept' : 'set';
+  const pin = isMap(now['pin']) ? change('pin') : undefined;
+  const suspend = now['suspend'] === true ? change('suspend', 'suspendReason') : undefined;
+  return (pin ?? suspend) === undefined ? {} : { holds: { pin, suspend } };
 }
 
 function fleetOf(object: KubeObject | undefined): Pick<ReviewedRequest, 'fleet' | 'fleetVerb'> {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { API_VERSION } from '../../../api/group.ts';
-import { dataRoutes } from '../../../plugin/dashboard/routes.ts';
+import { dataRoutes } from '../../../client/dashboard/routes.ts';
 import { type Verb, VERBS } from '../../../plugin/verbs.ts';
 import { NAME, type Releases } from '../../integration/controller/fixture.ts';
 import { dashboardOf } from '../../integration/dashboard/address.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { FleetAction } from '../../../api/fleet/action.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import { API_VERSION } from '../../../api/group.ts';
-import { generationOf } from '../../../plugin/dashboard/fleetView.ts';
+import { generationOf } from '../../../client/dashboard/fleetView.ts';
 import { patchRelease } from '../../support/releases.ts';
 import { useFleet } from '../controller/fleet/fixture.ts';
 import { expectRecorded } from '../docs/recorded.ts';

@@ -166,3 +166,40 @@ test('An installation for one namespace has no rights to write in others', async
     'validatingwebhookconfigurations',
   ]);
 });
+
+test('All three ways install the same dashboard, and none without a group', async () => {
+  const flags = [
+    '--dashboard=https://convoy.example',
+    '--oidc-issuer=https://login.example',
+    '--oidc-secret=convoy-oidc',
+  ];
+  const values = '--set=dashboard.url=https://convoy.example,dashboard.oidcIssuer=https://login.example';
+  await expect(installed(...flags)).rejects.toThrow('--dashboard-group');
+  await expect(charted('a', values)).rejects.toThrow('set dashboard.groups');
+  await expect(charted('a', values, '--set=dashboard.groups={system:masters}')).rejects.toThrow(
+    'may not start with',
+  );
+  flags.push('--dashboard-group=sre', '--dashboard-group=shop');
+  expect(await objectsOf('kustomize', 'build', join(OVERLAY, '../with-dashboard'))).toEqual(
+    without(await installed(...flags), SHARED),
+  );
+  for (const isNamespaced of [false, true])
+    expect(
+      await charted(
+        'team',
+        values,
+        `--set=dashboard.groups={sre,shop},namespaced=${String(isNamespaced)},controller.args={--allow-loopback-sources}`,
+      ),
+    ).toEqual(
+      without(
+        await installed(
+          ...flags,
+          '-n',
+          'team',
+          `--namespaced=${String(isNamespaced)}`,
+          '--controller-arg=--allow-loopback-sources',
+        ),
+        new Set(['Namespace']),
+      ),
+    );
+});

@@ -56,6 +56,7 @@ describe('Comments cite only headings that exist', () => {
     'client',
     'controller',
     'webhook',
+    'dashboard',
     'plugin',
     'tools',
     'test',

@@ -13,6 +13,7 @@ const HOUSE = [
   'client',
   'controller',
   'webhook',
+  'dashboard',
   'plugin',
   'tools',
   'test',

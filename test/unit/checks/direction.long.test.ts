@@ -12,6 +12,7 @@ const CLEAN = {
   'apply/a.ts': "export { a } from '../engine/a.ts';\nexport { Pool } from '../kube/a.ts';\n",
   'client/a.ts': "export { a } from '../apply/a.ts';\n",
   'controller/a.ts': "export { a } from '../engine/a.ts';\nexport { Pool } from '../apply/a.ts';\n",
+  'dashboard/a.ts': "export { a } from '../engine/a.ts';\n",
   'webhook/a.ts': "export { a } from '../engine/a.ts';\n",
   'plugin/a.ts': "export { a } from '../apply/a.ts';\n",
   'runtime/a.ts': 'export const a = 1;\n',

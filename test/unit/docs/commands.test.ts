@@ -121,6 +121,7 @@ describe('Every command of a message exists, with its flags', () => {
     'client',
     'controller',
     'webhook',
+    'dashboard',
     'plugin',
     'tools',
   ])('in %s/', (folder) => {

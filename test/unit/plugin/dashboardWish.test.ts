@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Session } from '../../../client/session/session.ts';
-import { perform, readWish } from '../../../plugin/dashboard/actions.ts';
+import { perform, readWish } from '../../../client/dashboard/actions.ts';
 
 const WISH = { verb: 'release pin', namespace: 'apps', name: 'shop', to: 1, reason: 'why' } as const;
 

@@ -173,7 +173,7 @@ test('A receiver of a Fleet hears only of the events that it names, and by defau
   const notifier = new Notifier({
     messageOf: fleetMessage,
     clientOf: () => ({}) as unknown as KubeClient,
-    sender: { send } as unknown as Sender,
+    sender: { send, linkTo: () => undefined } as unknown as Sender,
     onError: () => undefined,
   });
   const notifications: Fleet['spec']['notifications'] = [
@@ -205,7 +205,7 @@ test.each(['old', 'new'])(
     const notifier = new Notifier({
       messageOf: fleetMessage,
       clientOf: () => ({}) as unknown as KubeClient,
-      sender: { send } as unknown as Sender,
+      sender: { send, linkTo: () => undefined } as unknown as Sender,
       onError: () => undefined,
     });
     const notifications: Fleet['spec']['notifications'] = [{ format: 'GitHub', secretRef: { name: 'git' } }];
@@ -260,4 +260,27 @@ test('If the Secret has gone with its Namespace, a pending commit is still ended
     .poll(() => received.map((body) => (JSON.parse(body) as { state: string }).state))
     .toEqual(['pending', 'error']);
   expect(errors).toHaveLength(2);
+});
+
+test('With a shared dashboard, messages and statuses link to their page', async () => {
+  received.length = 0;
+  answers = [];
+  const secret = { metadata: {}, data: { url: btoa(address()), token: btoa('token') } };
+  const sender = new Sender(new AllowedNetworks({ local: true }), 'prod', 'https://convoy.example');
+  senders.push(sender);
+  const notifier = new Notifier({
+    messageOf: fleetMessage,
+    clientOf: () => ({ get: () => Promise.resolve(secret) }) as unknown as KubeClient,
+    sender,
+    onError: (_, message) => expect.fail(message),
+  });
+  const notifications = (['Slack', 'Teams', 'JSON', 'GitHub'] as const).map((format) => ({
+    format,
+    secretRef: { name: format },
+  }));
+  const told: Fleet = { ...fleet, kind: 'Fleet', spec: { ...fleet.spec, notifications } };
+  notifier.send(told, [NEWS]);
+  notifier.sendCommits(told, [{ commit: 'a', state: 'Succeeded', description: '' }]);
+  await expect.poll(() => received).toHaveLength(4);
+  for (const body of received) expect(body).toContain('https://convoy.example/fleets/shop/kura"');
 });

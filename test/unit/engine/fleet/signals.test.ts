@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FleetSpec } from '../../../../api/fleet/fleet.ts';
 import type { FleetSignal } from '../../../../api/fleet/signal.ts';
-import { failingText } from '../../../../plugin/fleet/whyPage.ts';
+import { failingText } from '../../../../client/lines/fleetWhy.ts';
 import { type Behaviour, HOUR, World } from './world.ts';
 
 /** A Fleet with signals of its own, whose members behave differently with 1.1.0. */

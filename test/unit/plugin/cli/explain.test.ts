@@ -7,7 +7,7 @@ import { ApiError, ConnectionError, ProtocolError, statusError } from '../../../
 import { explain } from '../../../../client/base/explain.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { CliProblem } from '../../../../client/base/problem.ts';
-import { problemLines } from '../../../../plugin/cli/problemLines.ts';
+import { problemLines } from '../../../../client/lines/problem.ts';
 
 const REQUEST = 'GET /apis/core.convoy.kumodo.io/v1alpha1/releases';
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { plain } from '../../../../plugin/cli/paint.ts';
-import { clusterWavesData, clusterWavesTable, rankReleases } from '../../../../plugin/cluster/wavesPage.ts';
+import { clusterWavesData, clusterWavesTable } from '../../../../plugin/cluster/wavesPage.ts';
+import { rankReleases } from '../../../../client/lines/clusterWaves.ts';
 import { conditionOf, releaseOf } from '../../engine/waves/clusterWaveSupport.ts';
 
 const NOW = new Date('2026-05-01T10:01:00Z');

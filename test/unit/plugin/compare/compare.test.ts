@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { fieldChanges } from '../../../../client/compare/compare.ts';
 import { comparable, cutTo } from '../../../../engine/drift/comparable.ts';
-import { unifiedDiff } from '../../../../plugin/page/diffLines.ts';
+import { unifiedDiff } from '../../../../client/lines/diffLines.ts';
 
 test('comparable removes the status and metadata of the API server', () => {
   const object: KubeObject = {

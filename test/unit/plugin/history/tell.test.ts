@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { Secrecy } from '../../../../client/compare/secrecy.ts';
-import { historyDiffPage } from '../../../../plugin/history/pages.ts';
+import { historyDiffPage } from '../../../../client/lines/historyDiff.ts';
 import { diffOfRenders, toldObject } from '../../../../client/history/stored.ts';
 import { digest, NOW } from '../release.ts';
 

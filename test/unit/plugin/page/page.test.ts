@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type Paint, plain } from '../../../../plugin/cli/paint.ts';
-import { headline } from '../../../../plugin/page/page.ts';
+import { plain } from '../../../../plugin/cli/paint.ts';
+import type { Paint } from '../../../../client/lines/text.ts';
+import { headline } from '../../../../client/lines/page.ts';
 import { NOW } from '../release.ts';
 
 const marked: Paint = (text, tone) => `<${tone}>${text}</>`;

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Paint, plain } from '../../../../plugin/cli/paint.ts';
+import { plain } from '../../../../plugin/cli/paint.ts';
+import type { Paint } from '../../../../client/lines/text.ts';
 import { type Column, table } from '../../../../plugin/page/table.ts';
 import { textWidth } from '../../../../client/text/text.ts';
 

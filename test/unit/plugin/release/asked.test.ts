@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
-import { releaseOffers } from '../../../../plugin/dashboard/offers.ts';
-import { resumedLines, unpinnedLines } from '../../../../plugin/release/asked.ts';
+import { releaseOffers } from '../../../../client/dashboard/offers.ts';
+import { resumedLines, unpinnedLines } from '../../../../client/lines/asked.ts';
 
 const MANUAL = { syncPolicy: { mode: 'Manual' } };
 const PIN = { pin: { history: 1 } };

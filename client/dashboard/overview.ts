@@ -1,0 +1,112 @@
+import { storeKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { defined } from '../../engine/objects/value.ts';
+import { type StateName, STATES } from '../../engine/summary/standing.ts';
+import { clusterOf } from '../../engine/waves/clusterWave.ts';
+import { rankReleases } from '../lines/clusterWaves.ts';
+import { RowInventories } from './inventories.ts';
+import type { Overview, Row } from './protocol.ts';
+import { byNeed, fleetRow, keyOf, needsInventory, releaseRow, standingNow } from './rows.ts';
+import { setsOf } from './sets.ts';
+import type { Stream, View } from './tab.ts';
+import type { Watched } from './watched.ts';
+
+/** Rows of each state that are sent at first, and with each request for more. */
+const SHOWN = 50;
+
+interface Choice {
+  /** Text in the names. */
+  find: string;
+  /** How many times more rows were asked for. */
+  more: number;
+}
+
+/** The list of Releases and Fleets. */
+export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: Choice): View {
+  const inventories = new RowInventories(watched, ring);
+  let sent = new Map<string, string>();
+  let before = '';
+  let gridsBefore: string | undefined;
+  return () => {
+    const releases = watched.releases();
+    const fleets = watched.fleets().map(([fleet, rollout]) => fleetRow(fleet, rollout));
+    const found = find === '' ? releases : releases.filter((release) => storeKey(release).includes(find));
+    const chosen = firstOfEach(found, SHOWN * (more + 1));
+    if (watched.trouble === undefined)
+      inventories.follow(chosen.filter((release) => needsInventory(standingNow(release))));
+    const rows = [
+      ...fleets.filter(({ namespace, name }) => `${namespace}/${name}`.includes(find)),
+      ...chosen.map((release) => releaseRow(release, inventories.of(release), watched.now())),
+    ];
+    const order = folded(rows, find === '' ? heldBy(releases, watched.now()) : new Map<string, string>());
+    const texts = new Map(rows.map((row) => [keyOf(row), JSON.stringify(row)]));
+    const changed = rows.filter((row) => sent.get(keyOf(row)) !== texts.get(keyOf(row)));
+    const dropped = [...sent.keys()].filter((key) => !texts.has(key));
+    sent = texts;
+    const overview: Overview = {
+      type: 'overview',
+      total: releases.length + fleets.length,
+      counts: countOf([...fleets, ...releases.map(standingNow)].map(({ state }) => state)),
+      order,
+      ...(dropped.length > 0 && { dropped }),
+      rows: Object.fromEntries(changed.map((row) => [keyOf(row), row])),
+      more: found.length - chosen.length,
+    };
+    const shape = JSON.stringify([order, overview.counts, overview.more]);
+    const isSame = shape === before && changed.length + dropped.length === 0;
+    before = shape;
+    const sets = setsOf(
+      watched.sets().filter((set) => storeKey(set).includes(find)),
+      releases,
+    );
+    const grids = JSON.stringify(sets);
+    const messages = [...(isSame ? [] : [overview]), ...(grids === gridsBefore ? [] : [sets])];
+    gridsBefore = grids;
+    return messages;
+  };
+}
+
+function firstOfEach(releases: readonly Release[], limit: number): Release[] {
+  const byState = Map.groupBy(releases, (release) =>
+    release.status?.allowedDrift === undefined ? standingNow(release).state : 'edited',
+  );
+  return [...byState.values()].flatMap((some) => some.slice(0, limit));
+}
+
+/** The Release that each waiting one waits for, by keys of rows. */
+function heldBy(releases: readonly Release[], now: Date): Map<string, string> {
+  const holders = new Map<string, string>();
+  const waits = ({ reason }: { reason?: string }): boolean =>
+    reason === 'WaitingForClusterWave' || reason === 'ClusterWaveFailed';
+  const clusters = new Set(releases.filter((release) => waits(standingNow(release))).map(clusterOf));
+  if (clusters.size === 0) return holders;
+  const byCluster = Map.groupBy(releases, clusterOf);
+  for (const cluster of clusters)
+    for (const { release, verdict } of rankReleases(byCluster.get(cluster) ?? [], now)) {
+      if (verdict.gate === 'open' || !waits(standingNow(release))) continue;
+      const { namespace = '', name } = release.metadata;
+      const [first] = verdict.failing;
+      const holder = keyOf({ kind: 'release', namespace, name: first?.name ?? '' });
+      holders.set(keyOf({ kind: 'release', namespace, name }), holder);
+    }
+  return holders;
+}
+
+/** Puts rows that wait for another one below it. @returns the keys of the others, by need */
+function folded(rows: readonly Row[], holders: ReadonlyMap<string, string>): string[] {
+  const byKey = new Map(rows.map((row) => [keyOf(row), row]));
+  const isHeld = (row: Row): boolean => byKey.has(holders.get(keyOf(row)) ?? '');
+  for (const row of rows.filter(isHeld)) {
+    const holder = byKey.get(holders.get(keyOf(row)) ?? '');
+    if (holder !== undefined) holder.holds = [...(holder.holds ?? []), keyOf(row)];
+  }
+  return rows
+    .filter((row) => !isHeld(row))
+    .sort(byNeed)
+    .map(keyOf);
+}
+
+function countOf(states: readonly StateName[]): Overview['counts'] {
+  const byState = Map.groupBy(states, (state): string => state);
+  return defined(Object.fromEntries(Object.keys(STATES).map((state) => [state, byState.get(state)?.length])));
+}

@@ -1,0 +1,185 @@
+import { useSignal } from '@preact/signals';
+import { isTrouble } from '../../../engine/summary/consequences.ts';
+import type { EditLine, Membership, ReleasePage, TroubledObject } from '../protocol.ts';
+import { Actions } from './actions.tsx';
+import { Changes, ReasonDialog } from './dialogs.tsx';
+import { History } from './history.tsx';
+import { Command, Gone, Left, Link, Since, State, useAnswer } from './parts.tsx';
+import { objectsOf } from './server.ts';
+import { gone, release } from './state.ts';
+import { Waves } from './waves.tsx';
+import { versionName } from '../../text/versions.ts';
+
+export function Release() {
+  if (gone.value !== undefined) return <Gone name={gone.value} />;
+  const { value } = release;
+  return value === undefined ? <p class="empty">Reading the Release …</p> : <Page page={value} />;
+}
+
+function Page({ page }: { page: ReleasePage }) {
+  const { row, revision, revisionAt, then, objects, waves, history, causes, edits, member } = page;
+  const between = useSignal<ReleasePage['compared']>(undefined);
+  const isExplained = useSignal(false);
+  const compare = (): unknown => (between.value = page.compared);
+  const isCause = ({ kind, name }: TroubledObject): boolean =>
+    row.cause?.startsWith(`${kind} ${name}: `) === true;
+  const first = objects.find(isCause);
+  const lastLine = first?.logs.at(-1);
+  return (
+    <main>
+      <nav>
+        <Link to="/">Releases</Link> › {row.namespace} › <b>{row.name}</b>
+        {revision !== '' && (
+          <span class="revision">
+            revision {revision}
+            {revisionAt !== undefined && (
+              <>
+                , fetched <Since time={revisionAt} /> ago
+              </>
+            )}
+          </span>
+        )}
+      </nav>
+      <section class="verdict" aria-label="State">
+        <State state={row.state} />
+        <div>
+          <h1>{row.summary}</h1>
+          {causes.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
+          {row.cause !== undefined && <p>{row.cause}</p>}
+          {first?.pods[0] !== undefined && <p>{first.pods[0]}</p>}
+          {lastLine !== undefined && <pre class="last">{lastLine}</pre>}
+          {row.until !== undefined && (
+            <p>
+              <Left until={row.until} since={row.gateSince} /> <span class="then">then: {then}</span>
+            </p>
+          )}
+        </div>
+        {row.reason !== undefined && isTrouble(row.reason) && (
+          <button type="button" class="plain reason" onClick={() => (isExplained.value = true)}>
+            {row.reason} ?
+          </button>
+        )}
+      </section>
+      <Actions page={page} compare={page.compared === undefined ? undefined : compare} />
+      {edits.length > 0 && <Edits edits={edits} />}
+      {member !== undefined && <Member member={member} />}
+      <section aria-label="Waves" id="waves">
+        <h2>Waves</h2>
+        {waves.length === 0 ? <p>Nothing is applied yet.</p> : <Waves page={page} />}
+      </section>
+      {objects.length > 0 && (
+        <section aria-label="Objects that are not healthy" id="objects">
+          <h2>Not healthy</h2>
+          {objects.map((object) => (
+            <Troubled key={`${object.kind}/${object.namespace}/${object.name}`} object={object} />
+          ))}
+        </section>
+      )}
+      <section aria-label="History" id="history" tabIndex={-1}>
+        <h2>History</h2>
+        {history.length === 0 ? (
+          <p>No version was applied yet.</p>
+        ) : (
+          <History page={page} compare={(versions) => (between.value = versions)} />
+        )}
+      </section>
+      <Objects page={page} />
+      {isExplained.value && <ReasonDialog page={page} close={() => (isExplained.value = false)} />}
+      {between.value !== undefined && (
+        <Changes page={page} between={between.value} close={() => (between.value = undefined)} />
+      )}
+    </main>
+  );
+}
+
+/** Who has allowed which emergency edit, why, and until when. */
+function Edits({ edits }: { edits: EditLine[] }) {
+  return (
+    <section class="edits" aria-label="Emergency edits">
+      {edits.map(({ fields, excuse, since, until, endsSoon }) => (
+        <p key={fields}>
+          <span class={`state ${endsSoon ? 'warn' : 'neutral'}`}>
+            {endsSoon ? 'Edit ends soon' : 'Edit allowed'}
+          </span>{' '}
+          <span>
+            {fields}: {excuse}. <time dateTime={until}>Until {until}</time>,{' '}
+            <Left until={until} since={since} />
+          </span>
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function Member({ member }: { member: Membership }) {
+  const { namespace, name, running, wanted, place, signals, failing } = member;
+  return (
+    <section aria-label="Fleet" class="membership">
+      <h2>Fleet</h2>
+      <p>
+        Member of{' '}
+        <Link to={`/fleets/${namespace}/${name}`}>
+          fleet {namespace}/{name}
+        </Link>
+        {place !== undefined && ` (${place})`}. It runs {running ?? 'a version that is not known yet'}
+        {running !== wanted && `; the Fleet has ${wanted}`}. To go back, use the Fleet.
+      </p>
+      {failing.map((line) => (
+        <p key={line}>
+          <span class="state bad">✕ Fails the gate</span> {line}
+        </p>
+      ))}
+      {signals.length > 0 && <p class="note">Signals: {signals.join(' · ')}</p>}
+    </section>
+  );
+}
+
+function Troubled({ object }: { object: TroubledObject }) {
+  const { kind, namespace, name, wave, message, pods, logs, command } = object;
+  return (
+    <details class="object">
+      <summary>
+        <b>
+          {kind} {name}
+        </b>{' '}
+        {message}
+      </summary>
+      <p>
+        In wave {wave}
+        {namespace !== '' && `, namespace ${namespace}`}
+      </p>
+      {pods.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+      {logs.length > 0 && (
+        <pre tabIndex={0} aria-label={`Log of ${name}`}>
+          {logs.join('\n')}
+        </pre>
+      )}
+      <Command text={command} />
+    </details>
+  );
+}
+
+/** The objects of the current version, read when they are unfolded. The server hides the values of Secrets. */
+function Objects({ page: { row, history } }: { page: ReleasePage }) {
+  const isOpen = useSignal(false);
+  const [current] = history;
+  if (current === undefined) return null;
+  return (
+    <section aria-label="YAML">
+      <details id="yaml" onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
+        <summary>YAML of {versionName(current)}</summary>
+        <pre tabIndex={0} aria-label={`Objects of ${versionName(current)}`}>
+          {isOpen.value && <Yaml key={current.renderRef} row={row} version={current.renderRef} />}
+        </pre>
+      </details>
+    </section>
+  );
+}
+
+function Yaml({ row: { namespace, name }, version }: { row: ReleasePage['row']; version: string }) {
+  return useAnswer(() => objectsOf({ namespace, name, version }), [])?.text ?? 'Reading …';
+}

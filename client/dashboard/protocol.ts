@@ -1,0 +1,358 @@
+import type { HealthState } from '../../api/healthRules.ts';
+import type { ObjectKey } from '../../api/object.ts';
+import type { Severity } from '../../engine/pods/podState.ts';
+import type { Standing, StateName } from '../../engine/summary/standing.ts';
+import type { Version } from '../../engine/rollout/versions.ts';
+import type { Wish } from './wish.ts';
+
+// What the server sends to the page. Times are RFC 3339, of the clock of the API server.
+
+/** A stream is never silent for longer. */
+export const BEAT_MS = 10_000;
+
+/** Where the page is, sent first. */
+export interface Hello {
+  type: 'hello';
+  now: string;
+  cluster: string;
+  server: string;
+  user: string;
+  /** Undefined if all namespaces are shown. */
+  namespace: string | undefined;
+  /** In a shared dashboard: those that the person may see, if that is not all of them. */
+  namespaces?: readonly string[] | undefined;
+  isReadOnly: boolean;
+  /** Those that select this cluster and user, for the commands to copy. */
+  flags?: string[];
+  version: string;
+}
+
+/** A line in the overview. */
+export interface Row extends Standing {
+  kind: 'release' | 'fleet';
+  namespace: string;
+  name: string;
+  /** What runs, such as `#3 · 6.1.0`. */
+  version: string;
+  source: string;
+  /** When the first emergency edit ends. */
+  editedUntil?: string;
+  /** The first object that is in trouble, and what it says. */
+  cause?: string;
+  since?: string;
+  /** When the next time limit ends, of a gate or of the rollout, and when it began. */
+  until?: string;
+  gateSince?: string;
+  /** Releases that wait for this one, as keys of rows. */
+  holds?: string[];
+  /** Where a Release is among those of its cluster. */
+  place?: { cluster: string; wave: number };
+}
+
+/** Rows that are new or have changed, and the order of all. */
+export interface Overview {
+  type: 'overview';
+  total: number;
+  /** Releases and Fleets in each state. */
+  counts: Partial<Record<StateName, number>>;
+  /** Keys of the rows. Those that another one holds are only in its `holds`. */
+  order: string[];
+  rows: Record<string, Row>;
+  /** Keys of rows that were sent before and are not shown any more. */
+  dropped?: string[];
+  /** Rows that match, but were not sent. */
+  more: number;
+}
+
+/** The ReleaseSets, each as a grid of its first two generators. */
+export interface Sets {
+  type: 'sets';
+  sets: SetGrid[];
+}
+
+export interface SetGrid {
+  namespace: string;
+  name: string;
+  isReady: boolean;
+  hasFailed: boolean;
+  summary: string;
+  /** The variable of the first generator. */
+  corner: string;
+  columns: string[];
+  /** A cell shows the Release that needs most attention. */
+  rows: {
+    name: string;
+    cells: ({ name: string; state: StateName; version: string; count: number } | null)[];
+  }[];
+  /** Rows and columns that were not sent. */
+  more: number;
+}
+
+export interface WaveObject extends ObjectKey {
+  /** `Applied` if health is not checked; `Pending` if this version has not reached it yet. */
+  state: HealthState | 'Applied' | 'Pending';
+  message: string;
+  /** As they are on the cluster now. */
+  images: string[];
+  hasPods: boolean;
+}
+
+export interface PodLine {
+  name: string;
+  severity: Severity;
+  /** Such as `CrashLoopBackOff, 3 restarts`. */
+  state: string;
+  images: string[];
+}
+
+/** The pods of one object, the worst first. */
+export type Pods = { pods: PodLine[]; more: number } | { unreadable: string };
+
+export interface WaveLine {
+  number: number;
+  objects: number;
+  applied: number;
+  healthy: number | null;
+  state: 'done' | 'applied' | 'waits' | 'failed' | 'due' | 'behind';
+  /** The first objects: those that are not healthy, then those with images. */
+  shown: WaveObject[];
+  startedAt?: string;
+  completedAt?: string;
+  /** The gate before this wave. */
+  gate?: { limit?: string; until?: string };
+}
+
+export interface TroubledObject {
+  kind: string;
+  namespace: string;
+  name: string;
+  wave: number;
+  message: string;
+  /** Whether it has pods that the page can read, or will have. */
+  hasPods: boolean;
+  pods: string[];
+  logs: string[];
+  /** A command that shows more. */
+  command: string;
+}
+
+export interface HistoryLine extends Version {
+  isCurrent: boolean;
+  isHealthy: boolean;
+}
+
+/** How a version differs from the one before it. */
+export interface Difference {
+  renderRef: string;
+  before?: string;
+  /** The first objects, such as `Deployment web: api:2.0 → 2.1`, or why they are not known. */
+  lines: string[];
+}
+
+/** An emergency edit. */
+export interface EditLine {
+  fields: string;
+  /** Why, and by whom. */
+  excuse: string;
+  since: string;
+  until: string;
+  endsSoon: boolean;
+}
+
+/** The Fleet that sets the version of a Release. */
+export interface Membership {
+  namespace: string;
+  name: string;
+  /** The version that the member runs, if that is known. */
+  running?: string;
+  /** The version of the Fleet. */
+  wanted: string;
+  /** Such as `wave 2, account acme`. */
+  place?: string;
+  /** Such as `outboxDepth 3`. */
+  signals: string[];
+  /** How it fails the gate. */
+  failing: string[];
+}
+
+/** An action that makes sense now. */
+export interface Offer {
+  /** The command, without what the dialog asks for. */
+  wish: Wish;
+  label: string;
+  /** What happens next. */
+  next: string;
+  asks?: ('reason' | 'optionalReason' | 'version' | 'skipCanary')[];
+  /** The version that must be typed to skip the canary. */
+  typed?: string;
+  /** The action changes objects: which ones, says a diff with this version. */
+  preview?: { to?: string };
+  /** Changes when the dialog would be about another object, or would name other changes. */
+  basis: string;
+}
+
+/** What the pages of a Release and of a Fleet have in common. */
+interface Detail {
+  row: Row;
+  /** Changes when a dialog that is open does not say the truth any more. */
+  generation: string;
+  /** What happens at `row.until`, or next. */
+  then?: string;
+  offers: Offer[];
+  /** The right that the user lacks for actions, such as `patch releases in apps`. */
+  lacks?: string;
+}
+
+export interface ReleasePage extends Detail {
+  type: 'release';
+  revision: string;
+  revisionAt?: string;
+  waves: WaveLine[];
+  objects: TroubledObject[];
+  history: HistoryLine[];
+  /** The version that was tried last, and the good one before it. */
+  compared?: { from: string; to: string; title: string };
+  /** More lines about why it has failed. */
+  causes: string[];
+  edits: EditLine[];
+  member?: Membership;
+}
+
+export interface FleetWaveLine {
+  number: number;
+  name: string;
+  /** As in `kubectl convoy fleet status`. */
+  state: string;
+  members: number;
+  converged: number;
+  failing: number;
+  soaked: string;
+  /** One letter for each member (marks.ts). */
+  marks: string;
+}
+
+export interface MemberLine {
+  name: string;
+  wave: number;
+  state: string;
+  account: string;
+  version: string;
+  isFailing: boolean;
+}
+
+export interface FleetActionLine {
+  id: string;
+  at: string;
+  verb: string;
+  actor: string;
+  reason: string;
+  /** Such as `1.42.3 → 1.43.0`. */
+  change: string;
+  outcome: string;
+  isRefused: boolean;
+}
+
+export interface RolloutLine {
+  name: string;
+  change: string;
+  state: string;
+  startedAt?: string;
+  message: string;
+}
+
+export interface FleetPage extends Detail {
+  type: 'fleet';
+  /** Such as `1.42.3 → 1.43.0`. */
+  change: string;
+  version: string;
+  updated: number;
+  total: number;
+  /** The members that fail the gate or are late, and how. */
+  troubles: { member: string; text: string }[];
+  /** Whether members are Releases, which have pages. */
+  hasPages: boolean;
+  waves: FleetWaveLine[];
+  /** The first ones that match the search, failed ones first. */
+  members: MemberLine[];
+  moreMembers: number;
+  /** The version of the Fleet first. */
+  versions: { version: string; members: number }[];
+  actions: FleetActionLine[];
+  rollouts: RolloutLine[];
+}
+
+/** The page cannot be shown, or the data is old. */
+export interface Trouble {
+  type: 'trouble';
+  /** Undefined when everything works again. */
+  message: string | undefined;
+  /** Since when the data is old. */
+  asOf?: string;
+  /** The API server rejects the credentials. */
+  isLoggedOut?: boolean;
+  isForbidden?: boolean;
+}
+
+/** The controller does not report. */
+export interface Controller {
+  type: 'controller';
+  /** Undefined if it reports. */
+  silentSince: string | undefined;
+}
+
+/** What the user may not read, such as `fleets`. */
+export interface Hidden {
+  type: 'hidden';
+  kinds: string[];
+}
+
+export interface Beat {
+  type: 'beat';
+  now: string;
+}
+
+export interface Gone {
+  type: 'gone';
+  name: string;
+}
+
+export type Message =
+  | Hello
+  | Overview
+  | Sets
+  | ReleasePage
+  | FleetPage
+  | Trouble
+  | Controller
+  | Hidden
+  | Beat
+  | Gone;
+
+export interface ActionRequest {
+  wish: Wish;
+  /** Of the page that the dialog was opened on. */
+  generation: string;
+  /** Of the offer. */
+  basis?: string;
+}
+
+export interface ActionResult {
+  ok: boolean;
+  text: string;
+  /** The object has changed since the dialog opened. */
+  isStale?: boolean;
+}
+
+/** What an action would change. */
+export interface Preview {
+  /** Objects, those to be deleted first. */
+  changed: string[];
+  deleted: number;
+  /** Why it is not known. */
+  problem?: string;
+}
+
+/** The page sends it with each request. For the plugin, it has the token: browsers share cookies between ports. */
+export const TOKEN_HEADER = 'x-convoy-token';
+/** A shared dashboard sends it with each answer. */
+export const SHARED_HEADER = 'x-convoy-shared';

@@ -1,0 +1,51 @@
+// The requests that fetch, unpack or render what tenants have written. They are plain data, so that a shared dashboard can answer them in a sandbox.
+import type { Release } from '../../api/release.ts';
+import { compareRenders, readRender } from '../history/renders.ts';
+import { parseReference } from '../history/stored.ts';
+import { historyDiffPage } from '../lines/historyDiff.ts';
+import { renderText } from '../lines/render.ts';
+import { textOf } from '../lines/text.ts';
+import type { Session } from '../session/session.ts';
+import { PLAIN, refusal } from './actions.ts';
+import { differencesOf } from './differences.ts';
+import { previewOf } from './preview.ts';
+
+export interface Question {
+  about: keyof typeof ANSWERS;
+  namespace: string;
+  name: string;
+  /** As the watch has it. */
+  release: Release | undefined;
+  /** Versions of the history; empty if they are not asked for. */
+  versions: Record<'from' | 'to' | 'version', string>;
+  now: Date;
+}
+
+type Answer = (session: Session, question: Question) => Promise<object>;
+
+const ANSWERS: Record<'preview' | 'changes' | 'differences' | 'objects', Answer> = {
+  /** What an action would change. */
+  preview: (session, { name, versions }) => previewOf(session, name, versions.to || null),
+  /** All fields that differ between two versions. */
+  changes: async (session, { name, versions: { from, to }, now }) => {
+    const diff = await compareRenders(session, name, [
+      parseReference(from, 'from'),
+      parseReference(to, 'to'),
+    ]);
+    const ok = diff.objects.every(({ action }) => action === 'unchanged');
+    return { ok, text: textOf(historyDiffPage(diff, { ...PLAIN, now })) };
+  },
+  /** A few lines for each version. */
+  differences: (session, { release }) => differencesOf(session, release),
+  /** The objects of a version. Values of Secrets are hidden. */
+  objects: async (session, { name, versions }) => ({
+    ok: true,
+    text: await renderText(await readRender(session, name, parseReference(versions.version, 'version'))),
+  }),
+};
+
+export async function answerQuestion(session: Session, question: Question): Promise<object> {
+  return await ANSWERS[question.about]({ ...session, namespace: question.namespace }, question).catch(
+    refusal,
+  );
+}

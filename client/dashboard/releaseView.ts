@@ -1,0 +1,165 @@
+import { limitText } from '../../api/duration.ts';
+import type { AllowedDrift, Release } from '../../api/release.ts';
+import { withPods } from '../why/readWhy.ts';
+import { defined } from '../../engine/objects/value.ts';
+import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
+import { hasPods } from '../../kube/find.ts';
+import { type WhyObject, nextStep, type WhyReport, whyReport } from '../why/whyReport.ts';
+import { readInventory } from '../session/inventory.ts';
+import type { WaveState } from '../state/waveStates.ts';
+import { printable, shortDigest } from '../text/text.ts';
+import { timeOf } from '../lines/waveTime.ts';
+import { nextLimit } from './limit.ts';
+import { releaseOffers, versionBefore } from './offers.ts';
+import type {
+  EditLine,
+  HistoryLine,
+  Membership,
+  ReleasePage,
+  TroubledObject,
+  WaveLine,
+  WaveObject,
+} from './protocol.ts';
+import { releaseRow, rollbackCauses, shortRevision } from './rows.ts';
+import type { Watched } from './watched.ts';
+import { withFlags } from './wish.ts';
+import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
+import { versionsOf } from '../../engine/rollout/versions.ts';
+import { versionName } from '../text/versions.ts';
+import { readWaveObjects } from './waveObjects.ts';
+import { hidingFor } from '../pods/hiding.ts';
+import { hasOwnRevisions } from '../../engine/source/place.ts';
+
+/** Objects of which the page names the health. */
+const NAMED = 20;
+const CAUSES = 5;
+
+/** Everything that the page of one Release shows. @param lacks the right that the user lacks to change it */
+export async function releaseView(
+  watched: Watched,
+  release: Release,
+  { lacks, member }: { lacks: string | undefined; member: Membership | undefined },
+): Promise<ReleasePage> {
+  const now = watched.now();
+  const [inventory, hide] = await Promise.all([
+    readInventory(watched.session, release),
+    hidingFor(watched.session, release),
+  ]);
+  const report = whyReport(release, inventory, now);
+  const { name: cluster } = release.spec.clusterRef ?? {};
+  const [looked, objectsOf] = await Promise.all([
+    cluster === undefined
+      ? withPods(watched.session, report, { logs: true, hide })
+      : elsewhere(report, cluster),
+    readWaveObjects(watched.session, release, 'unreadable' in inventory ? [] : inventory, hide),
+  ]);
+  const flags = cluster === undefined ? watched.session.kubectlFlags : [`--context=CONTEXT_OF_${cluster}`];
+  const { source } = release.status ?? {};
+  const then = nextLimit(report)?.outcome;
+  return {
+    type: 'release',
+    row: releaseRow(release, inventory, now),
+    generation: String(release.metadata.generation),
+    revision: shortRevision(source?.revision),
+    ...(source?.fetchedAt === undefined ? {} : { revisionAt: source.fetchedAt }),
+    ...(then === undefined ? {} : { then }),
+    waves: report.waves.map((wave) => waveLine(wave, objectsOf(wave))),
+    objects: looked.objects.slice(0, NAMED).map((object) => objectLine(object, flags)),
+    history: historyOf(release),
+    ...comparedIn(release),
+    causes: rollbackCauses(release).slice(0, -1).slice(0, CAUSES),
+    edits: (release.status?.allowedDrift ?? []).map(editLine),
+    ...(member !== undefined && { member }),
+    offers: releaseOffers(release, member !== undefined),
+    ...(lacks === undefined ? {} : { lacks }),
+  };
+}
+
+function elsewhere(report: WhyReport, cluster: string): WhyReport {
+  const pods = { unreadable: `they are on Cluster ${cluster}, which this page does not read` };
+  return { ...report, objects: report.objects.map((one) => (hasPods(one.key) ? { ...one, pods } : one)) };
+}
+
+function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
+  const { number, applied, healthy, standing, gate, startedAt, completedAt } = wave;
+  const until = 'verdict' in standing ? standing.verdict.until : undefined;
+  const limit = gate?.limitMs === undefined ? undefined : limitText(gate.limitMs);
+  return {
+    number,
+    objects: wave.objects,
+    applied,
+    healthy: healthy ?? null,
+    state: standing.phase,
+    shown,
+    ...defined({ startedAt, completedAt }),
+    ...(gate && { gate: defined({ limit, until: timeOf(until) }) }),
+  };
+}
+
+function objectLine(object: WhyObject, flags: readonly string[]): TroubledObject {
+  const { key, wave, health, pods = [], logs } = object;
+  return {
+    kind: key.kind,
+    namespace: key.namespace,
+    name: key.name,
+    wave,
+    message: printable(
+      health === undefined
+        ? 'not assessed yet'
+        : `${health.state}${health.message === '' ? '' : `: ${health.message}`}`,
+    ),
+    hasPods: Array.isArray(object.pods),
+    pods: podsText(pods),
+    logs: logs === undefined || 'unreadable' in logs.lines ? [] : logs.lines.map(printable),
+    command: withFlags(nextStep(object), flags),
+  };
+}
+
+function podsText(pods: NonNullable<WhyObject['pods']>): string[] {
+  return 'unreadable' in pods
+    ? [`Pods: ${printable(pods.unreadable)}`]
+    : pods.map((group) => printable(podLine(group)));
+}
+
+/** The message says what a log cannot, such as the name of a missing image or why a probe fails, unless it only repeats the state. */
+function podLine(group: PodGroup): string {
+  const saysMore = group.severity !== 'fine' && !/^$|^back-off |^containers with /.test(group.message);
+  return `${podGroupText(group)}${saysMore ? `: ${group.message}` : ''}`;
+}
+
+/** From the last good version to the one that was tried last, even if that was rolled back. */
+function comparedIn(release: Release): Pick<ReleasePage, 'compared'> {
+  const { renderRef: to } = release.status?.lastAttempted ?? {};
+  const before = versionBefore(release);
+  if (to === undefined || before === undefined) return {};
+  const tried = release.status?.history?.find(({ renderRef }) => renderRef === to) ?? { renderRef: to };
+  return {
+    compared: { from: before.renderRef, to, title: `from ${versionName(before)} to ${versionName(tried)}` },
+  };
+}
+
+function editLine(allowance: AllowedDrift): EditLine {
+  const { since, until, endsSoon = false } = allowance;
+  return {
+    fields: printable(fieldsText(allowance)),
+    excuse: printable(excuseText(allowance)),
+    since,
+    until,
+    endsSoon,
+  };
+}
+
+/** If a render was applied several times, its newest entry counts. */
+function historyOf(release: Release): HistoryLine[] {
+  const versions = versionsOf(release);
+  const { lastHealthy } = release.status ?? {};
+  const healthy = versions.find(({ renderRef }) => renderRef === lastHealthy?.renderRef);
+  return versions.map((version, index) => ({
+    ...version,
+    revision: hasOwnRevisions(release.spec.source) ? shortRevision(version.revision) : '',
+    ...(version.by !== undefined && { by: printable(version.by) }),
+    ...(version.message !== undefined && { message: shortDigest(printable(version.message.slice(0, 600))) }),
+    isCurrent: index === 0,
+    isHealthy: version === healthy,
+  }));
+}

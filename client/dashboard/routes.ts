@@ -1,0 +1,127 @@
+import type { Session } from '../session/session.ts';
+import { perform, readWish, refusal } from './actions.ts';
+import { generationOf } from './fleetView.ts';
+import { fleetOffers, releaseOffers } from './offers.ts';
+import { overviewOf } from './overview.ts';
+import type { ActionRequest, ActionResult, Hello, Offer } from './protocol.ts';
+import { bodyOf, type Route, sendJson, InvalidRequest } from './http.ts';
+import { type Stream, Tab, type View } from './tab.ts';
+import { fleetOf, framed, releaseOf } from './views.ts';
+import type { Watched } from './watched.ts';
+import type { Wish } from './wish.ts';
+import { podLines } from './waveObjects.ts';
+import { answerQuestion, type Question } from './questions.ts';
+import { readPlace, readValue, readObjectKey } from './request.ts';
+import { jsonObjectIn } from '../../api/json.ts';
+
+/** In a shared dashboard, the watches are those of several people, and this is the one who asks. */
+interface Visitor {
+  session: Session;
+  ask: (question: Question) => Promise<object>;
+}
+
+/** The requests of the page for data. Each route throws InvalidRequest for a value that the page would not send. */
+export function dataRoutes(
+  watched: Watched,
+  hello: Omit<Hello, 'now'>,
+  visitor?: Visitor,
+): Record<string, Route> {
+  const session = (): Session => (visitor ?? watched).session;
+  const asking =
+    (about: Question['about']): Route =>
+    async (_, response, { searchParams: query }) => {
+      const { namespace, name } = readPlace(query);
+      const versions = {
+        from: readValue(query, 'from'),
+        to: readValue(query, 'to'),
+        version: readValue(query, 'version'),
+      };
+      const question = {
+        about,
+        namespace,
+        name,
+        versions,
+        release: watched.release(namespace, name),
+        now: watched.now(),
+      };
+      sendJson(response, await (visitor?.ask(question) ?? answerQuestion(session(), question)));
+    };
+  return {
+    'GET /api/stream': (_, response, { searchParams }) => {
+      const tab = new Tab(
+        response,
+        (stream) => framed(viewOf(watched, stream, searchParams), { watched, stream, hello }),
+        () => watched.now(),
+      );
+      response.on('close', watched.onChange(tab.ring));
+      tab.ring();
+    },
+    'GET /api/preview': asking('preview'),
+    'GET /api/changes': asking('changes'),
+    'GET /api/differences': asking('differences'),
+    'GET /api/objects': asking('objects'),
+    'GET /api/pods': async (_, response, { searchParams }) => {
+      const { namespace, name } = readPlace(searchParams);
+      sendJson(
+        response,
+        await podLines(session(), watched.release(namespace, name), readObjectKey(searchParams)),
+      );
+    },
+    'POST /api/action': async (request, response) => {
+      const action = jsonObjectIn<ActionRequest>(await bodyOf(request));
+      if (action === undefined) throw new InvalidRequest('the action is not a JSON object');
+      sendJson(response, await act(watched, session(), action, hello).catch(refusal));
+    },
+  };
+}
+
+function viewOf(watched: Watched, stream: Stream, query: URLSearchParams): View {
+  // These are only looked up among the watched objects. For a mistyped address, the page says that there is none.
+  const at = { namespace: readValue(query, 'namespace'), name: readValue(query, 'name') };
+  const find = readValue(query, 'find', /^/).trim().toLowerCase();
+  const page = readValue(query, 'page', /^(?:overview|release|fleet|)$/);
+  if (page === 'release') return releaseOf(watched, stream, at);
+  if (page === 'fleet') return fleetOf(watched, at, find);
+  return overviewOf(watched, stream, { find, more: Number(readValue(query, 'more', /^\d{0,4}$/)) });
+}
+
+async function act(
+  watched: Watched,
+  session: Session,
+  action: Partial<ActionRequest>,
+  { isReadOnly }: Pick<Hello, 'isReadOnly'>,
+): Promise<ActionResult> {
+  if (isReadOnly) return { ok: false, text: 'The dashboard was started with --read-only.' };
+  const wish = readWish(action.wish);
+  const now = factsNow(watched, wish);
+  if (now === undefined)
+    return { ok: false, text: `${wish.namespace}/${wish.name} does not exist any more.` };
+  const isOffered = action.basis === undefined || now.offers.some(({ basis }) => basis === action.basis);
+  if (now.generation !== action.generation || !isOffered)
+    return {
+      ok: false,
+      isStale: true,
+      text: `${wish.namespace}/${wish.name} has changed since this dialog opened. Check it again.`,
+    };
+  return { ok: true, text: await perform(session, wish) };
+}
+
+/** The controller writes the status all the time: only what makes the dialog wrong counts. */
+function factsNow(
+  watched: Watched,
+  { verb, namespace, name }: Wish,
+): { generation: string; offers: Offer[] } | undefined {
+  if (verb.startsWith('release ')) {
+    const release = watched.release(namespace, name);
+    return (
+      release && { generation: String(release.metadata.generation), offers: releaseOffers(release, false) }
+    );
+  }
+  const { state } = watched.fleet(namespace, name) ?? {};
+  return (
+    state && {
+      generation: generationOf(state),
+      offers: fleetOffers(state.fleet, state.rollout, state.rollouts),
+    }
+  );
+}

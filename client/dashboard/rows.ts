@@ -1,0 +1,154 @@
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
+import type { Release } from '../../api/release.ts';
+import { count } from '../../api/text.ts';
+import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
+import { fleetStandingOf } from '../../engine/summary/fleetStanding.ts';
+import { type Standing, STATES, type StateName } from '../../engine/summary/standing.ts';
+import { driftIn } from '../../engine/status/conditions.ts';
+import { readWaveStrategy } from '../../engine/waves/clusterWave.ts';
+import { failingText } from '../lines/fleetWhy.ts';
+import { type WhyReport, whyReport } from '../why/whyReport.ts';
+import type { InventoryView } from '../session/inventory.ts';
+import { readinessOf, standingIn } from '../state/readiness.ts';
+import { printable, shortDigest } from '../text/text.ts';
+import { nextLimit } from './limit.ts';
+import type { Row } from './protocol.ts';
+import { sourceText } from '../../source/read/kinds.ts';
+import { hasOwnRevisions } from '../../engine/source/place.ts';
+import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
+
+const ORDER = Object.keys(STATES) as StateName[];
+/** States whose details need the inventory. */
+const IN_TROUBLE: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'Unknown', 'Waiting', 'Updating']);
+
+const standings = new WeakMap<Release, Standing>();
+
+/** What the Ready condition alone says. */
+export function standingNow(release: Release): Standing {
+  return standings.getOrInsertComputed(release, () => standingIn(release, readinessOf(release)));
+}
+
+export function needsInventory({ state }: Standing): boolean {
+  return IN_TROUBLE.has(state);
+}
+
+/** @param inventory undefined if the state needs none */
+export function releaseRow(release: Release, inventory: InventoryView | undefined, now: Date): Row {
+  const { namespace = '', name } = release.metadata;
+  const report = whyReport(release, inventory ?? [], now);
+  const { readiness, objects } = report;
+  const standing = standingNow(release);
+  const [first] = objects;
+  const [editedUntil] = (release.status?.allowedDrift ?? []).map((one) => one.until).sort();
+  const { until, since = 0 } = nextLimit(report) ?? {};
+  return {
+    ...standing,
+    kind: 'release',
+    namespace,
+    name,
+    version: versionText(release),
+    source: printable(sourceText(release.spec.source)),
+    ...(editedUntil !== undefined && { editedUntil }),
+    place: { cluster: release.spec.clusterRef?.name ?? '', wave: readWaveStrategy(release).wave },
+    ...(readiness.since === undefined ? {} : { since: readiness.since }),
+    ...(until === undefined
+      ? {}
+      : { until: new Date(until).toISOString(), gateSince: new Date(since).toISOString() }),
+    ...causeOf(standing, report, first),
+  };
+}
+
+/** What is applied. The revision of manifests in the cluster is only a digest, which says nothing. */
+function versionText({ spec, status = {} }: Release): string {
+  const { lastSuccessful, history = [], report } = status;
+  if (lastSuccessful === undefined) return '';
+  const number = history.find(({ renderRef }) => renderRef === lastSuccessful.renderRef)?.number;
+  const revision = hasOwnRevisions(spec.source) ? shortRevision(lastSuccessful.revision) : undefined;
+  return printable([number && `#${number}`, report?.version ?? revision].filter(Boolean).join(' · '));
+}
+
+export function shortRevision(revision = ''): string {
+  return printable(shortDigest(revision).replace('sha256:', ''));
+}
+
+/** Only for these reasons is an object that is not healthy the cause. */
+const ABOUT_HEALTH: ReadonlySet<string | undefined> = new Set([
+  'WaitingForWaveHealth',
+  'WaitingForStage',
+  'WaveFailed',
+  'RolloutFailed',
+  'Progressing',
+  'Degraded',
+  'AssessmentUnknown',
+]);
+
+/** Why the last version was rolled back. Its pods are gone, so only the status still knows. */
+export function rollbackCauses(release: Release): string[] {
+  const { state, message = '' } = release.status?.rollout ?? {};
+  if (state !== 'RolledBack' || release.spec.pin !== undefined || message === '') return [];
+  return message.split('\n').map((line) => shortDigest(printable(line)));
+}
+
+function causeOf(
+  { state, reason }: Standing,
+  { readiness, release }: WhyReport,
+  first: WhyReport['objects'][number] | undefined,
+): { cause?: string } {
+  const why = {
+    RolledBack: rollbackCauses(release).at(-1),
+    Suspended: withHolder(release.spec.suspendReason, release.metadata.annotations?.[SUSPENDED_BY]),
+    Pinned: withHolder(release.spec.pin?.reason, release.metadata.annotations?.[PINNED_BY]),
+  };
+  const said = (why as Partial<Record<StateName, string>>)[state];
+  if (said !== undefined) return { cause: printable(said) };
+  if (!IN_TROUBLE.has(state)) {
+    const drift = driftIn(release.status?.conditions);
+    return drift === undefined ? {} : { cause: printable(drift) };
+  }
+  if (first !== undefined && ABOUT_HEALTH.has(reason)) {
+    const { key, health } = first;
+    const what =
+      health?.message === undefined || health.message === ''
+        ? (health?.state ?? 'not assessed yet')
+        : health.message;
+    return { cause: printable(`${key.kind} ${key.name}: ${what}`) };
+  }
+  const [line = ''] = readiness.message.split('\n', 1);
+  return line === readiness.summary ? {} : { cause: shortDigest(printable(line)) };
+}
+
+export function fleetRow(fleet: Fleet, rollout: FleetRollout | undefined): Row {
+  const { namespace = '', name } = fleet.metadata;
+  const { pause, failing = [], startedAt } = rollout?.status ?? {};
+  const [first] = failing;
+  const since = pause?.at ?? startedAt;
+  return {
+    ...fleetStandingOf(fleet, rollout),
+    kind: 'fleet',
+    namespace,
+    name,
+    version: fleet.status?.version ?? '',
+    source: `${count(fleet.status?.members?.total ?? 0, 'member')} (${printable(fleet.spec.members.kind)})`,
+    ...(since === undefined ? {} : { since }),
+    ...(first === undefined ? {} : { cause: printable(failingText(first, signalsOf(fleet.spec))) }),
+  };
+}
+
+export function keyOf({ kind, namespace, name }: Pick<Row, 'kind' | 'namespace' | 'name'>): string {
+  return `${kind} ${namespace}/${name}`;
+}
+
+/** By need, those that hold others first, then by the time left, then by name. */
+export function byNeed(a: Row, b: Row): number {
+  return (
+    ORDER.indexOf(a.state) - ORDER.indexOf(b.state) ||
+    (b.holds?.length ?? 0) - (a.holds?.length ?? 0) ||
+    Date.parse(a.until ?? '9999-01-01') - Date.parse(b.until ?? '9999-01-01') ||
+    (keyOf(a) < keyOf(b) ? -1 : 1)
+  );
+}
+
+function withHolder(reason: string | undefined, by: string | undefined): string | undefined {
+  return by === undefined ? reason : [reason ?? [], `by ${by}`].flat().join(' · ');
+}

@@ -1,0 +1,32 @@
+// The Releases of a cluster in the order of their waves.
+import type { Release } from '../../api/release.ts';
+import {
+  type ClusterVerdict,
+  type ClusterWavePlace,
+  judgeClusterWave,
+  newRenderOf,
+  readWaveStrategy,
+  standingOf,
+} from '../../engine/waves/clusterWave.ts';
+
+/** A Release with its place among the Releases of the same cluster. */
+export interface RankedRelease {
+  release: Release;
+  place: ClusterWavePlace;
+  verdict: ClusterVerdict;
+}
+
+/** Sorts the Releases of one cluster by wave and finds for each one which others block it. */
+export function rankReleases(releases: readonly Release[], now: Date): RankedRelease[] {
+  const standings = releases.flatMap((release) => standingOf(release) ?? []);
+  return releases
+    .map((release): RankedRelease => {
+      const place = { ...readWaveStrategy(release), ...newRenderOf(release.spec, release.status ?? {}) };
+      return { release, place, verdict: judgeClusterWave(place, standings, now.getTime()) };
+    })
+    .sort((a, b) => a.place.wave - b.place.wave || (rankedName(a) < rankedName(b) ? -1 : 1));
+}
+
+export function rankedName({ release }: RankedRelease): string {
+  return release.metadata.name;
+}

@@ -1,0 +1,51 @@
+// The deadline of a rollout, and what happens then.
+import { DEFAULTS } from '../../api/limits.ts';
+import type { Release, RolloutStatus } from '../../api/release.ts';
+import { readinessOf } from '../state/readiness.ts';
+import { shortDigest } from '../text/text.ts';
+import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
+
+/** Times are in milliseconds since the epoch. */
+export interface TimeLimit {
+  since: number;
+  until: number;
+  /** What happens at `until`. */
+  outcome: string;
+}
+
+/** With these reasons, the version is on the cluster and not healthy, so its deadline counts. */
+const TIMED: ReadonlySet<string> = new Set([
+  'Progressing',
+  'Degraded',
+  'WaitingForWaveHealth',
+  'WaitingForStage',
+  'RolloutFailed',
+]);
+
+/**
+ * The deadline of the rollout, if something happens then.
+ * @param goesBack whether a rollout that a wave has failed is still rolled back
+ */
+export function rolloutDeadline(release: Release, goesBack = false): TimeLimit | undefined {
+  const { rollout } = release.status ?? {};
+  if (rollout === undefined || release.spec.pin !== undefined || !TIMED.has(readinessOf(release).reason))
+    return undefined;
+  const until = deadlineOf(release, rollout);
+  const isOpen = rollout.state === 'Progressing' || (rollout.state === 'Failed' && goesBack);
+  if (until === undefined || !isOpen) return undefined;
+  return { since: Date.parse(rollout.startedAt), until, outcome: thenText(release, rollout) };
+}
+
+export function thenText({ spec, status = {} }: Release, { renderRef }: RolloutStatus): string {
+  const policy = spec.failurePolicy?.rollback ?? DEFAULTS.rollback;
+  if (!rollsBack(policy)) return 'the rollout fails and the version stays applied';
+  const target = rollbackTarget(status.lastHealthy?.renderRef, renderRef);
+  if ('none' in target) return `the rollout fails and the version stays applied: ${target.none}`;
+  const number = status.history?.find((entry) => entry.renderRef === target.renderRef)?.number;
+  return `the Release is rolled back to ${number === undefined ? shortDigest(target.renderRef) : `#${number} of its history`}`;
+}
+
+export function deadlineOf(release: Release, { startedAt }: RolloutStatus): number | undefined {
+  const limit = deadlineMsOf(release);
+  return limit === undefined ? undefined : Date.parse(startedAt) + limit;
+}

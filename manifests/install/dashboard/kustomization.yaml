@@ -1,0 +1,6 @@
+# The dashboard for a team. Patch its address, its provider and its groups (docs/guides/shared-dashboard.md, "With Helm or Kustomize").
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - access.yaml
+  - deployment.yaml

@@ -1,6 +1,0 @@
-import type { Routes } from './server.ts';
-
-/** The files of the page. The bundle replaces this file (tools/plugin/dashboardPage.ts). */
-export function pageFiles(): Routes['files'] {
-  throw new Error('only the bundled plugin contains the page: run `make build`, and use dist/kubectl-convoy');
-}

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import type { Fleet } from '../../../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../../../api/fleet/rollout.ts';
+import { fleetOffers, releaseOffers } from '../../../../client/dashboard/offers.ts';
+import { release } from '../../plugin/release.ts';
+
+test.for([
+  [{ wave: 1 }, ['reason', 'skipCanary']],
+  [{ wave: 0, provenBy: 'fleets/own' }, ['reason']],
+] as const)('In wave 1 with the canary %j, "Update all now" asks for %j', ([canary, asks]) => {
+  const fleet = { metadata: { name: 'kura' } } as Fleet;
+  const rollout = {
+    spec: { version: '2', completedBefore: false },
+    status: { state: 'Running', mode: 'Progressive', wave: 1, canary },
+  } as FleetRollout;
+  const offer = fleetOffers(fleet, rollout, []).find(({ label }) => label === 'Update all now');
+  expect(offer?.asks).toEqual(asks);
+});
+
+test('A rollout that waits for an approval offers it first, for its version and only for the wave that was shown', () => {
+  const first = (status: object) => {
+    const rollout = {
+      metadata: { uid: 'u' },
+      spec: { version: '2', completedBefore: true },
+      status,
+    } as FleetRollout;
+    return fleetOffers({ metadata: { name: 'kura' } } as Fleet, rollout, [])[0];
+  };
+  const waiting = { state: 'Running', wave: 1, waiting: { for: 'Approval' } };
+  expect(first(waiting)).toMatchObject({ wish: { verb: 'fleet approve', version: '2' }, asks: ['reason'] });
+  expect(first({ ...waiting, wave: 2, approved: [1] })?.basis).not.toBe(first(waiting)?.basis);
+  expect(first({ ...waiting, waiting: { for: 'Soak' } })?.label).toBe('Pause');
+  expect(first({ ...waiting, state: 'Paused' })?.label).toBe('Resume wave 1');
+});
+
+const pin = { history: 2 };
+
+test.for<[string, object, object | undefined]>([
+  ['Sync', {}, {}],
+  ['Sync', { pin }, { to: '2' }],
+  ['Unpin', { pin }, {}],
+  ['Resume', { suspend: true }, {}],
+  ['Resume', { suspend: true, pin }, { to: '2' }],
+  ['Resume', { suspend: true, syncPolicy: { mode: 'Manual' } }, undefined],
+])('%s of a Release with %j shows what it would apply: %j', ([label, spec, preview]) => {
+  const offers = releaseOffers(release({}, { spec: { source: {}, ...spec } }), false);
+  const offer = offers.find((one) => one.label === label);
+  expect([offer?.label, offer?.preview]).toEqual([label, preview]);
+});
