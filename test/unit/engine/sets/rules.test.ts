@@ -37,6 +37,14 @@ describe('A held change', () => {
     expect([set.has('web'), set.row('web')?.message]).toEqual(['1 1 1', 'it depends on db']);
   });
 
+  test('holds an application that may be its later stage', async () => {
+    const set = await AddOns.running({ where: "(app.name == 'web') == (cluster.name == 'staging')" });
+    await set.push({ web: 'bad' });
+    await set.push({ db: '2' });
+    expect(set.has('db')).toBe('- 1 1');
+    expect(set.row('db')?.message).toContain('a later stage of web');
+  });
+
   test('holds all Releases with the same spec.application', async () => {
     const set = await AddOns.running({ application: "'shop'" });
     await set.push({ web: 'bad', db: '2' });
@@ -113,6 +121,24 @@ test('A suspended set holds its rollout', async () => {
   set.world.latest = undefined;
   set.wait();
   expect(set.has('web')).toBe('2 1 1');
+});
+
+test('A suspended set does not create a deleted Release again', async () => {
+  const set = await AddOns.running();
+  set.change({ suspend: true });
+  set.world.latest = undefined;
+  set.world.delete('web.eu');
+  set.wait();
+  expect(set.has('web')).toBe('1 - 1');
+});
+
+test('Going back leaves a pinned Release as it is', async () => {
+  const set = await AddOns.running();
+  const version = set.world.set.status?.revision ?? '';
+  await set.push({ web: '2' });
+  set.edit('web.eu', { pin: { history: 1 } });
+  set.act('SetVersion', { version, expedite: true });
+  expect(set.has('web')).toBe('1 2 1');
 });
 
 test('Going back takes along a cluster that was added since', async () => {
