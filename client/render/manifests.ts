@@ -39,6 +39,8 @@ export interface Manifests {
 
 export interface ChartTexts {
   title: string;
+  /** Its notes may then depend on what the rollout creates. */
+  looksUp: boolean;
   /** Its NOTES.txt, from a render that sees no secret value. @throws RenderError, SourceError */
   notes: (secrets: readonly string[]) => Promise<string>;
 }
@@ -91,7 +93,7 @@ export async function manifestsFor(
     source: { texts: made.texts },
     notes: made.notes,
     blind,
-    chart: made.about && { title: made.about.title, notes },
+    chart: made.about && { title: made.about.title, looksUp: made.about.looksUp, notes },
   };
 }
 

@@ -3,6 +3,7 @@ import type { SourceFile, TextFile } from '../source/files.ts';
 import { Redaction } from '../source/redaction.ts';
 import { secretValuesOf } from '../source/secretValues.ts';
 import { textOf } from './chart.ts';
+import { mayLookUp } from './lookups.ts';
 import { objectsIn } from './output.ts';
 
 // What a chart says about itself. `helm template` does not print NOTES.txt, so another template includes it.
@@ -13,6 +14,8 @@ export interface About {
   /** As in `helm list`, such as `shop-1.4.2`. */
   title: string;
   hasNotes: boolean;
+  /** Whether its notes may read the cluster. */
+  looksUp: boolean;
 }
 
 export function aboutChart(files: readonly SourceFile[], folder: string): About {
@@ -22,7 +25,8 @@ export function aboutChart(files: readonly SourceFile[], folder: string): About 
   const fields = [/^name: *["']?([\w.-]+)/m, /^version: *["']?([\w.+-]+)/m].flatMap(
     (field) => field.exec(text)?.[1] ?? [],
   );
-  return { title: fields.join('-'), hasNotes: fileAt('templates/NOTES.txt') !== undefined };
+  const hasNotes = fileAt('templates/NOTES.txt') !== undefined;
+  return { title: fields.join('-'), hasNotes, looksUp: hasNotes && mayLookUp(files) };
 }
 
 export function notesTemplate(folder: string): SourceFile {

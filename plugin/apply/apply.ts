@@ -2,12 +2,10 @@
 import { parseDuration } from '../../api/duration.ts';
 import { NAME_PATTERN } from '../../api/limits.ts';
 import { usageProblem } from '../../client/base/problem.ts';
-import { printableLines } from '../../client/text/text.ts';
 import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, unless } from '../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { textOf } from '../../client/lines/text.ts';
 import { LeaseLost } from '../local/lock.ts';
 import type { SyncView } from '../release/syncPage.ts';
 import { Driver } from './drive.ts';
@@ -15,6 +13,7 @@ import { type Named, readNamed } from './files.ts';
 import { reportRollouts } from './follow.ts';
 import { asInHelm } from './helmFlags.ts';
 import { commitOf } from './mark.ts';
+import { beginNotes } from './notes.ts';
 import { prepare, type Prepared, wantedAll } from './prepare.ts';
 import { type Applying, rollOut } from './rollOut.ts';
 import { isRollbackPin } from './wanted.ts';
@@ -56,6 +55,7 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
   const { prepared, missing } = await prepare(call, driver, wanted);
 
   // 3. Write them, and wait until each is ready or has failed.
+  const notes = beginNotes(prepared);
   let ended: SyncView[] = [];
   const interrupted = await driver.run(
     { ...workOf(prepared), before: () => createNamespaces(driver, missing) },
@@ -68,7 +68,7 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
 
   // 4. Say how it has ended.
   const code = await reportRollouts(call, ended, hintsFor);
-  if (code === 0) await printNotes(call, prepared);
+  if (code === 0) call.io.stdout.write(await notes());
   return code;
 }
 
@@ -109,14 +109,6 @@ async function createNamespaces({ session }: Driver, names: readonly string[]): 
     await session.client
       .create(NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
       .catch(unless(isAlreadyExists));
-}
-
-async function printNotes({ io }: Invocation, prepared: readonly Prepared[]): Promise<void> {
-  for (const { wanted, checked } of prepared) {
-    const notes = (await checked.notes?.()) ?? '';
-    if (notes !== '')
-      io.stdout.write(textOf(['', `NOTES of ${wanted.release.metadata.name}:`, ...printableLines(notes)]));
-  }
 }
 
 function hintsFor({ release }: SyncView): string[] {

@@ -44,6 +44,8 @@ export interface Checked {
   chart?: string | undefined;
   /** Renders the notes of its chart. */
   notes?: () => Promise<string>;
+  /** The notes have to be rendered after the rollout. */
+  looksUp?: boolean | undefined;
 }
 
 /**
@@ -116,6 +118,7 @@ export async function check(
       reachesSecret: shown.some(([, value]) => reachesSecret(String(value))) ? reachesSecret : undefined,
       chart: made.chart?.title,
       notes: () => notesOf(made),
+      looksUp: made.chart?.looksUp,
       renderRef,
       inputs: made.inputs,
       written,

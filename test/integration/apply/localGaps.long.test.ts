@@ -3,8 +3,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { API_VERSION } from '../../../api/group.ts';
 import { useOwnCluster, useNamespace } from '../../controlplane/fixture.ts';
+import { Repository } from '../../sources/repository.ts';
+import { serveRepository } from '../../sources/servedRepository.ts';
+import { sshKey } from '../../sources/signing.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { sourceOf } from '../../support/wavedObjects.ts';
+import { Releases } from '../controller/fixture.ts';
 import { hookYaml } from '../controller/hookObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { chartWith, ends, folderWith, objectsIn, version } from './fixture.ts';
@@ -80,4 +84,30 @@ test('An object waits between two commands, until `release prune` deletes it', a
   expect(await uidOf('ConfigMap/old')).toBeDefined();
   await ends(0, convoy(local('release', 'prune', 'app')));
   expect(await uidOf('ConfigMap/old')).toBeUndefined();
+});
+
+test('The command itself verifies a signed source', async () => {
+  const releases = new Releases(cluster, namespace);
+  const [repository, key] = [await Repository.create(), await sshKey(await folderWith({}))];
+  await repository.commit({ 'web.yaml': configMapYaml('web') });
+  await releases.createSecret('signers', key.entries);
+  const { git } = await serveRepository(releases, repository);
+  const spec = { source: { git: { ...git, verify: { secretRef: { name: 'signers' } } } } };
+  const folder = await folderWith({
+    'app.yaml': sourceOf({ apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'app' }, spec }),
+  });
+  const apply = local('apply', '-f', join(folder, 'app.yaml'));
+  expect(await ends(1, convoy(apply))).toMatch(/no\s+signature/);
+  expect(await uidOf('ConfigMap/web')).toBeUndefined();
+
+  await repository.git(...key.options, 'commit', '--amend', '--no-edit', '-S');
+  await ends(0, convoy(apply));
+  expect((await releases.get()).status?.source?.signer).toContain('ci.sshpub');
+});
+
+test('Notes that look up see what the rollout has created', async () => {
+  const chart = await chartWith(configMapYaml('web'), {
+    'templates/NOTES.txt': 'found {{ (lookup "v1" "ConfigMap" .Release.Namespace "web").kind }}',
+  });
+  expect(await ends(0, convoy(local('apply', 'app', '-f', chart)))).toContain('found ConfigMap');
 });
