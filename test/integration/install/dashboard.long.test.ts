@@ -7,7 +7,6 @@ const kubectl = (line: string) => cluster.plane.kubectl('-n', 'convoy-system', .
 async function convoy(line: string, expected = 0): Promise<string> {
   const { code, stdout, stderr } = await cluster.convoy(line.split(' '));
   expect(code, stdout + stderr).toBe(expected);
-  console.log(line, '\n', stdout + stderr);
   return stdout + stderr;
 }
 
