@@ -147,7 +147,10 @@ class Rollout {
 
   #stateOf(stored: Release | undefined, judged: Release | undefined, now: number): SyncState {
     if (stored === undefined) return { phase: 'failed', why: 'the Release was deleted' };
-    const isTouched = stored.metadata.resourceVersion !== this.#written.release.metadata.resourceVersion;
+    const { resourceVersion, generation = 0 } = this.#written.release.metadata;
+    const isTouched =
+      stored.metadata.resourceVersion !== resourceVersion &&
+      (stored.status?.observedGeneration ?? 0) >= generation;
     if (judged === undefined) return { phase: isTouched ? 'running' : 'queued' };
     this.#rolledBackAt =
       judged.status?.rollout?.state === 'RolledBack' ? (this.#rolledBackAt ?? now) : undefined;

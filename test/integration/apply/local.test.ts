@@ -143,7 +143,9 @@ describe('With --local', LONG_ONLY, () => {
     };
     await ends(0, apply('-f', await folder({ delay: '1s' })));
     const said = await ends(1, apply('-f', await folder({ fail: 'crash' }), '--deadline', '3s'));
-    expect(said).toMatch(/was rolled back[^]*there[^]*CrashLoopBackOff/);
+    expect(said).toMatch(/was rolled back[^]*there/);
+    expect(said).toContain('CrashLoopBackOff');
+    expect(said).not.toContain('rollout: Succeeded');
     await ends(0, convoy(lineOf('delete')));
     expect(await objectsIn(cluster, other)).toEqual({});
   });
@@ -310,7 +312,7 @@ describe('With --local', LONG_ONLY, () => {
       ([, line = '']) => [...line.split(' '), '-n', namespace()],
     );
     await ends(0, convoy(good));
-    expect(await ends(1, convoy(broken))).toMatch(/was rolled back[^]*ImagePullBackOff/);
+    expect(await ends(1, convoy(broken))).toMatch(/ImagePullBackOff[^]*was rolled back/);
     await ends(0, convoy(remove));
     expect(await objects()).toEqual({});
   });

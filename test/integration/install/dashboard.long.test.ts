@@ -25,7 +25,7 @@ test('The dashboard is off by default, runs from the image, survives an upgrade,
   expect(await ofDashboard()).toEqual([]);
 
   expect(await convoy(on)).toContain('create secret generic login');
-  expect(await convoy('doctor', 1)).toContain('nobody can log in');
+  expect(await convoy('doctor', 1)).toContain('Nobody can log in');
   await kubectl('create secret generic login --from-literal=client-id=a --from-literal=client-secret=b');
   const key = () => kubectl('get secret convoy-dashboard -o jsonpath={.data.cookie-key}');
   const first = await key();
