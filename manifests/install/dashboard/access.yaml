@@ -1,6 +1,6 @@
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: convoy-dashboard, namespace: convoy-system }
+metadata: { name: convoy-dashboard, namespace: convoy-system, labels: { app.kubernetes.io/part-of: convoy } }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -158,7 +158,10 @@ test('Going back in the dialog makes the same change as the command that it show
   const byButton = await pinned();
   expect(byButton).toMatchObject({ pin: { reason: "it's INC-1234" } });
   await patchRelease(cluster.api, at(), { spec: { pin: null } });
-  await promisify(execFile)('sh', ['-c', command], { env: convoy.environment() });
+  const env = convoy.environment();
+  await promisify(execFile)('sh', ['-c', command], {
+    env: { ...env, PATH: `${cluster.binDir}:${env['PATH'] ?? ''}` },
+  });
   expect(await pinned()).toEqual(byButton);
 });
 

@@ -39,8 +39,8 @@ test('The dashboard is off by default, runs from the image, survives an upgrade,
   expect(await convoy('doctor')).toMatch(/^✔ \d+ checks passed\n$/);
 
   await convoy('upgrade --dashboard off');
-  await expect.poll(ofDashboard).toEqual([]);
+  await expect.poll(ofDashboard, { interval: 1_000 }).toEqual([]);
   await convoy(on);
   await convoy('uninstall');
-  await expect.poll(ofDashboard).toEqual([]);
+  await expect.poll(ofDashboard, { interval: 1_000 }).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { API_VERSION } from '../../../api/group.ts';
 import { IMAGE_FOLDER } from '../../../tools/image/build.ts';
 import { CertificateAuthority } from '../../controlplane/certificates.ts';
 import { startControlPlane } from '../../controlplane/controlPlane.ts';
+import { WAIT_LIMIT_MS } from '../../controlplane/limits.ts';
 import { Kubelet } from '../../kubelet/kubelet.ts';
 import { Processes } from '../../kubelet/processes.ts';
 import { IMAGE } from '../../kubelet/runtime.ts';
@@ -14,7 +15,9 @@ import { Repository } from '../../sources/repository.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 
 const TOKEN = 'token-of-the-repository';
-const TEST_MS = 600_000;
+const TEST_MS = 8 * WAIT_LIMIT_MS;
+/** Each look starts kubectl, which takes the cores from Convoy. */
+const SELDOM = { interval: 1_000 };
 
 function temporaryFolder() {
   const folder = mkdtempSync(join(tmpdir(), 'convoy-from-git-'));
@@ -40,7 +43,7 @@ async function emptyCluster(cwd: string) {
     plane.kubectl('-n', namespace, 'get', what, '--ignore-not-found', '-o', `jsonpath={${path}}`);
   const receive = async (commit: string) => {
     await succeed('release sync root -n convoy-system');
-    await expect.poll(() => get('release/root', '.status.lastHealthy.revision')).toContain(commit);
+    await expect.poll(() => get('release/root', '.status.lastHealthy.revision'), SELDOM).toContain(commit);
   };
   const image = () => get('deployment/convoy-controller', '.spec.template.spec.containers[0].image');
   return { plane, run, succeed, get, receive, image };
@@ -80,7 +83,7 @@ test('a cluster follows Git, and an empty one gets all of it back', { timeout: T
   await first.receive(
     await repository.commit({ 'clusters/prod/shop.yaml': SHOP, 'clusters/prod/old.yaml': configMap('old') }),
   );
-  await expect.poll(() => first.get('configmap/shop', '.data.a', 'default')).toBe('b');
+  await expect.poll(() => first.get('configmap/shop', '.data.a', 'default'), SELDOM).toBe('b');
 
   await first.succeed(`upgrade --image ${IMAGE}-next`);
   expect(await first.image()).toBe(IMAGE);
@@ -95,12 +98,14 @@ test('a cluster follows Git, and an empty one gets all of it back', { timeout: T
   const second = await emptyCluster(repository.folder);
   await second.succeed(install);
   expect(await repository.git('status', '--porcelain')).toBe('');
-  await expect.poll(() => second.get('release/root', '.status.lastHealthy.revision')).toContain(upgraded);
-  await expect.poll(() => second.get('configmap/shop', '.data.a', 'default')).toBe('b');
+  await expect
+    .poll(() => second.get('release/root', '.status.lastHealthy.revision'), SELDOM)
+    .toContain(upgraded);
+  await expect.poll(() => second.get('configmap/shop', '.data.a', 'default'), SELDOM).toBe('b');
 
   await repository.git('rm', '-r', 'clusters/prod/convoy', 'clusters/prod/old.yaml');
   await second.receive(await repository.commit({}));
-  await expect.poll(() => second.get('configmap/old', '.kind', 'default')).toBe('');
+  await expect.poll(() => second.get('configmap/old', '.kind', 'default'), SELDOM).toBe('');
   await second.receive(await repository.commit({ 'clusters/prod/new.yaml': configMap('new') }));
   expect(await second.image()).toBe(`${IMAGE}-next`);
 });
