@@ -52,11 +52,13 @@ function usual(): NonNullable<typeof known> {
   const places = JSON.stringify([file, folders]);
   if (known?.places === places) return known;
   // On macOS and Windows, Node ignores these variables.
-  const files = folders
-    .split(delimiter)
-    .flatMap((folder) => unlessFileError(() => readdirSync(folder).map((name) => join(folder, name))) ?? []);
+  const files = [...new Set([...folders.split(delimiter), '/etc/ssl/certs'])].flatMap(
+    (folder) => unlessFileError(() => readdirSync(folder).map((name) => join(folder, name))) ?? [],
+  );
   const all = [...ofNode(), ...[file, ...files].flatMap(inFile)];
-  known = { places, certificates: [...new Set(all.map((pem) => pem.trim()))] };
+  // Node and the system wrap the same certificates differently, and git parses each copy for each connection.
+  const distinct = new Map(all.map((pem) => [pem.replaceAll(/\s/g, ''), pem.trim()]));
+  known = { places, certificates: [...distinct.values()] };
   return known;
 }
 

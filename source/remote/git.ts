@@ -309,6 +309,10 @@ class GitFetch {
       const file = join(folder, 'ca.crt');
       await writeFile(file, trustedCertificates(this.#credentials.ca).join('\n'));
       config['http.sslCAInfo'] = file;
+      // The file has the authorities of the system too. Without an empty folder, git would parse them again for each connection.
+      const empty = join(this.#repository, 'no-authorities');
+      await mkdir(empty);
+      config['http.sslCAPath'] = empty;
     }
     const { cert, key } = this.#credentials;
     if (tunnel !== undefined && cert !== undefined && key !== undefined) {
