@@ -52,9 +52,12 @@ describe.each<Format>(sized({ short: [4], long: [1, 2, 3] }))('After an upgrade 
     await cluster.api.must('POST', '/api/v1/namespaces', { metadata: { name: namespace } });
     await cluster.api.waitForNamed(`/api/v1/namespaces/${namespace}/serviceaccounts`, 'default', () => true);
     // The recorded answers were given during a probation, so it must not have ended on the day of the test.
-    for (const { status } of recorded('Release') as unknown as Release[])
-      if (status?.probation?.until !== undefined)
-        status.probation.until = new Date(Date.now() + 3_600_000).toISOString();
+    for (const { status: { probation, rollout } = {} } of recorded('Release') as unknown as Release[]) {
+      if (probation === undefined) continue;
+      probation.until = new Date(Date.now() + 3_600_000).toISOString();
+      // The controller derives the end from this time.
+      if (rollout?.renderRef === probation.renderRef) rollout.startedAt = new Date().toISOString();
+    }
     await writeStored(cluster, stored);
     for (const { metadata } of recorded('Deployment')) {
       const query = `labelSelector=app%3D${metadata.name}`;

@@ -68,22 +68,22 @@ test.each<[entry: object, base?: object, overlay?: object]>([
   expect(await built(files, { path: 'app' })).toBe(await builtByKustomize(files, 'app'));
 });
 
-test.each([{}, { namespace: 'own', chartHome: 'vendor', valuesFile: 'file.yaml', ...INLINE }])(
-  'A chart among the generators gives what kustomize gives: %j',
-  async (fields) => {
-    const plugin = (kind: string, more: object) =>
-      `---\n${stringify({ apiVersion: 'builtin', kind, metadata: { name: 'a' }, ...more })}`;
-    const files = {
-      ...chartAt(`app/${fields.chartHome ?? 'charts'}/web`),
-      'app/file.yaml': { a: 'file', b: { d: 'file' } },
-      'app/plugins.yaml':
-        plugin('HelmChartInflationGenerator', { name: 'web', skipTests: true, ...fields }) +
-        plugin('ConfigMapGenerator', { literals: ['a=b'] }),
-      'app/kustomization.yaml': { namespace: 'shop', generators: ['plugins.yaml'] },
-    };
-    expect(await built(files, { path: 'app' })).toBe(await builtByKustomize(files, 'app'));
-  },
-);
+test.each<Record<string, unknown> & { chartHome?: string }>([
+  {},
+  { namespace: 'own', chartHome: 'vendor', valuesFile: 'file.yaml', ...INLINE },
+])('A chart among the generators gives what kustomize gives: %j', async (fields) => {
+  const plugin = (kind: string, more: object) =>
+    `---\n${stringify({ apiVersion: 'builtin', kind, metadata: { name: 'a' }, ...more })}`;
+  const files = {
+    ...chartAt(`app/${fields.chartHome ?? 'charts'}/web`),
+    'app/file.yaml': { a: 'file', b: { d: 'file' } },
+    'app/plugins.yaml':
+      plugin('HelmChartInflationGenerator', { name: 'web', skipTests: true, ...fields }) +
+      plugin('ConfigMapGenerator', { literals: ['a=b'] }),
+    'app/kustomization.yaml': { namespace: 'shop', generators: ['plugins.yaml'] },
+  };
+  expect(await built(files, { path: 'app' })).toBe(await builtByKustomize(files, 'app'));
+});
 
 test.each(['randAlphaNum 20', 'now | htmlDate'])(
   'A chart with %s is refused until a patch sets the value',
