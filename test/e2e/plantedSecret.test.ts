@@ -81,6 +81,9 @@ const dashboardIfLong = async (): Promise<Outputs> =>
 /** The commands that render the source. */
 const RENDERING = sized({ short: /^render$/, long: /^(?:render|waves plan|release (?:diff|why|status))$/ });
 
+/** Uses of the value that make a render fail. */
+const BAD_USES = someOf(['in a label', 'without quotes'] as const, { short: 1, long: 2 });
+
 /** As a kubelet or a scheduler would quote it: in a message that is so long that Convoy cuts it within the value. */
 async function quoteInPod(): Promise<void> {
   const { api } = releases.cluster;
@@ -115,7 +118,7 @@ test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
       await ofPullRequest(convoy, await way.version(marker.text, 'in a pod', '1')),
     );
 
-    for (const use of ['in a label', 'without quotes'] as const) {
+    for (const use of BAD_USES) {
       const folder = await publish(await way.version(marker.text, use, '1'));
       await releases.until(hasFailed);
       await expectHidden(use, await commands(folder, RENDERING));
@@ -138,8 +141,10 @@ test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
       'cannot start',
     );
     const failures = () => receiver.messages.filter(({ body }) => body['state']?.startsWith('fail'));
-    // Three commits have failed, and their statuses say why.
-    await expect.poll(() => new Set(failures().map(({ path }) => path)).size, { timeout: 60_000 }).toBe(3);
+    // The status of each commit that has failed says why.
+    await expect
+      .poll(() => new Set(failures().map(({ path }) => path)).size, { timeout: 60_000 })
+      .toBe(BAD_USES.length + 1);
     await expectHidden('after the rollback');
 
     await releases.suspend();
@@ -171,7 +176,7 @@ test(`No part of a token in a URL is shown (CONVOY_TEST_SEED=${SEED})`, async ()
   const token = encodeURIComponent(marker.text);
   await releases.createSecret('chat', { url: `https://localhost:1/hooks/${token}?key=${token}`, token });
   let folder = '';
-  for (const version of someOf(withTokenInUrl(marker.text), { short: 2, long: 10 })) {
+  for (const version of someOf(withTokenInUrl(marker.text), { short: 1, long: 10 })) {
     folder = await publish(version);
     await releases.until(hasFailed);
     await expectHidden(JSON.stringify(version.content), await commands(folder, RENDERING));

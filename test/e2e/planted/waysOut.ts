@@ -8,6 +8,7 @@ import type { Convoy } from '../../integration/plugin/plugin.ts';
 import { Repository } from '../../sources/repository.ts';
 import type { Receiver } from '../../support/receiver.ts';
 import type { Version } from './waysIn.ts';
+import { someOf } from '../../support/size.ts';
 
 /** Texts by where they are from. */
 export type Outputs = Record<string, string>;
@@ -55,7 +56,7 @@ function linesOf(
   const forms = FORMS[path.join(' ')] ?? [''];
   const has = (flag: Verb['flags'][number]): boolean => flags.includes(flag);
   const isNamed = positional !== undefined && isOffline !== true && path[0] !== 'cluster';
-  return forms.map((form) => [
+  return someOf(forms, { short: 2, long: forms.length }).map((form) => [
     ...path,
     ...(isNamed || positional === '<NAME>' ? [NAME] : []),
     ...form.split(' ').filter((word) => word !== ''),
@@ -133,7 +134,7 @@ export async function ofPullRequest(convoy: Convoy, { files, content }: Version)
   await repository.commit(files);
   const options = { env: { GIT_DIR: join(repository.folder, '.git') }, stdin: JSON.stringify(release) };
   const outputs: Outputs = {};
-  for (const format of ['table', 'markdown', 'json']) {
+  for (const format of someOf(['table', 'markdown', 'json'], { short: 1, long: 3 })) {
     const line = `diff --base HEAD~1 --repo ${spec.source.git.url} -f - -o ${format}`;
     const { stdout, stderr } = await convoy(line.split(' '), options);
     if (!stdout.includes(`default/${NAME}`)) throw new Error(`${line}: ${stdout}${stderr}`);

@@ -20,7 +20,7 @@ import { useConvoy } from '../plugin/plugin.ts';
 import type { Dashboard } from './address.ts';
 import { usePages } from './browser.ts';
 import { expectWithin } from '../../support/timeLimits.ts';
-import { LONG_ONLY } from '../../support/size.ts';
+import { LONG_ONLY, someOf } from '../../support/size.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -106,33 +106,38 @@ test(
   },
 );
 
-test.each([
+const SCREENS: [number, number][] = [
   [1280, 720],
   [360, 640],
-])('At %i × %i, the page shows what is wrong and two actions without scrolling', async (width, height) => {
-  await troubled();
-  const page = await open(await pages.start(), pathOf(), { viewport: { width, height } });
-  for (const text of [
-    /^test$/,
-    /^kubernetes-admin$/,
-    /Waiting/,
-    /^Wave 1 starts/,
-    /^Deployment payment: /,
-    /then: /,
-  ])
-    await expect.poll(() => isInView(page, text), { message: String(text) }).toBe(true);
-  for (const name of ['What changed', 'Go back to #1…'])
-    expect(await page.getByRole('button', { name }).boundingBox()).toMatchObject({
-      y: expect.toSatisfy((y: number) => y < height - 30) as unknown,
-    });
-});
+];
+
+test.each(someOf(SCREENS, { short: 1, long: SCREENS.length }))(
+  'At %i × %i, the page shows what is wrong and two actions without scrolling',
+  async (width, height) => {
+    await troubled();
+    const page = await open(await pages.start(), pathOf(), { viewport: { width, height } });
+    for (const text of [
+      /^test$/,
+      /^kubernetes-admin$/,
+      /Waiting/,
+      /^Wave 1 starts/,
+      /^Deployment payment: /,
+      /then: /,
+    ])
+      await expect.poll(() => isInView(page, text), { message: String(text) }).toBe(true);
+    for (const name of ['What changed', 'Go back to #1…'])
+      expect(await page.getByRole('button', { name }).boundingBox()).toMatchObject({
+        y: expect.toSatisfy((y: number) => y < height - 30) as unknown,
+      });
+  },
+);
 
 async function isInView(page: Page, text: RegExp): Promise<boolean> {
   const box = await page.getByText(text).first().boundingBox();
   return box !== null && box.y >= 0 && box.y + box.height <= (page.viewportSize()?.height ?? 0);
 }
 
-test('The overview lists what needs somebody first, and finds Releases by name', async () => {
+test('The overview lists what needs somebody first, and finds Releases by name', LONG_ONLY, async () => {
   await troubled();
   await simple('calm');
   const page = await open(await pages.start(['-n', namespace()]), '/');
@@ -373,7 +378,7 @@ test('A change of the state is announced once, and a countdown never', LONG_ONLY
     .toEqual(['Suspended: Nothing is applied until it is resumed.']);
 });
 
-test('The value of a Secret is in no answer of the server', async () => {
+test('The value of a Secret is in no answer of the server', LONG_ONLY, async () => {
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'key' }, stringData: { key: CANARY } };
   const spec = { source: { inline: JSON.stringify(secret) } };
   await createRelease(cluster.api, { ...at(), spec });

@@ -12,7 +12,7 @@ import { configMapYaml } from '../../support/releases.ts';
 import { documents, NAME, Releases } from '../controller/fixture.ts';
 import { createRole } from '../controller/tenancy/tenantObjects.ts';
 import { type Answer, useConvoy } from './plugin.ts';
-import { LONG_ONLY } from '../../support/size.ts';
+import { LONG_ONLY, someOf } from '../../support/size.ts';
 
 const cluster: Cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -152,7 +152,7 @@ describe('kubectl convoy release diff', () => {
     expect(stderr).toContain('2 objects would be rejected');
   });
 
-  it('shows the effect of the update policies', async () => {
+  it('shows the effect of the update policies', LONG_ONLY, async () => {
     const recreate = DEPLOYMENT.replace(
       'annotations: {',
       'annotations: {convoy.kumodo.io/update-policy: Recreate, ',
@@ -252,7 +252,7 @@ describe('kubectl convoy release diff', () => {
     expect(answers[0].stdout).toContain('-  token: (hidden, before)\n+  token: (hidden, after)\n');
   });
 
-  it('compares manifests or a Release from a file', async () => {
+  it('compares manifests or a Release from a file', LONG_ONLY, async () => {
     await applied(configMapYaml('a', { key: 'one' }), {
       mutations: [{ type: 'labels' as const, labels: { team: 'blue' } }],
     });
@@ -331,21 +331,25 @@ describe('kubectl convoy release diff', () => {
     expect(stdout).toContain(`would be rejected: it belongs to the Release ${NAME} in ${namespace()}`);
   });
 
-  it('shows the fields that are removed when the Release adopts an object from kubectl', async () => {
-    const web = DEPLOYMENT.replace('replicas: 2', 'replicas: 2\n  minReadySeconds: 7');
-    const adopted = await file(documents(configMapYaml('a', { key: 'theirs', extra: 'gone' }), web));
-    await cluster.kubectl('apply', '-n', namespace(), '-f', adopted);
-    await releases.create({ source: { inline: configMapYaml('a', { key: 'ours' }) }, suspend: true });
-    const { items: found } = await items();
-    expect(found).toMatchObject([
-      { action: 'change', message: expect.stringContaining('adopted') as string },
-    ]);
-    expect(found[0]?.changes).toContainEqual({ path: '/data/extra', before: 'gone' });
-    await releases.patch({ spec: { suspend: false } });
-    await releases.ready('Applied');
-    expect(await releases.find('configmaps/a')).toMatchObject({ data: { key: 'ours' } });
-    expect((await releases.find('configmaps/a'))?.['data']).not.toHaveProperty('extra');
-  });
+  it(
+    'shows the fields that are removed when the Release adopts an object from kubectl',
+    LONG_ONLY,
+    async () => {
+      const web = DEPLOYMENT.replace('replicas: 2', 'replicas: 2\n  minReadySeconds: 7');
+      const adopted = await file(documents(configMapYaml('a', { key: 'theirs', extra: 'gone' }), web));
+      await cluster.kubectl('apply', '-n', namespace(), '-f', adopted);
+      await releases.create({ source: { inline: configMapYaml('a', { key: 'ours' }) }, suspend: true });
+      const { items: found } = await items();
+      expect(found).toMatchObject([
+        { action: 'change', message: expect.stringContaining('adopted') as string },
+      ]);
+      expect(found[0]?.changes).toContainEqual({ path: '/data/extra', before: 'gone' });
+      await releases.patch({ spec: { suspend: false } });
+      await releases.ready('Applied');
+      expect(await releases.find('configmaps/a')).toMatchObject({ data: { key: 'ours' } });
+      expect((await releases.find('configmaps/a'))?.['data']).not.toHaveProperty('extra');
+    },
+  );
 
   it('names the missing right of each object, and exits with 2', async () => {
     await applied(documents(configMapYaml('a'), DEPLOYMENT));
@@ -374,7 +378,7 @@ describe('kubectl convoy release diff', () => {
     expect(nobody.stderr).toContain('cannot get resource "releases"');
   });
 
-  it('shows the other objects if one that would be deleted may not be read', async () => {
+  it('shows the other objects if one that would be deleted may not be read', LONG_ONLY, async () => {
     const role = `apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: old}\nrules: []\n`;
     await applied(documents(configMapYaml('a'), configMapYaml('b'), role));
     await releases.patch({ spec: { suspend: true } });
@@ -395,16 +399,20 @@ describe('kubectl convoy release diff', () => {
     );
   });
 
-  it('removes control characters of objects, and uses colors only if --color asks for them', async () => {
-    const evil = configMapYaml('evil', { text: 'TEXT' }).replace('TEXT', '\\e]0;owned\\a31m\\u202e');
-    await releases.create({ source: { inline: evil }, suspend: true });
-    const { stdout } = await diff();
-    expect(stdout).not.toMatch(/[\u001b\u0007\u202e]/);
-    const { stdout: painted } = await diff('--color', 'always');
-    expect(painted).toContain('\u001b[32m+');
-  });
+  it(
+    'removes control characters of objects, and uses colors only if --color asks for them',
+    LONG_ONLY,
+    async () => {
+      const evil = configMapYaml('evil', { text: 'TEXT' }).replace('TEXT', '\\e]0;owned\\a31m\\u202e');
+      await releases.create({ source: { inline: evil }, suspend: true });
+      const { stdout } = await diff();
+      expect(stdout).not.toMatch(/[\u001b\u0007\u202e]/);
+      const { stdout: painted } = await diff('--color', 'always');
+      expect(painted).toContain('\u001b[32m+');
+    },
+  );
 
-  it('exits with 2 if the Release or its source does not exist', async () => {
+  it('exits with 2 if the Release or its source does not exist', LONG_ONLY, async () => {
     expect(await diff()).toMatchObject({ code: 2, stdout: '' });
     await releases.create({ source: { configMap: { name: 'absent' } }, suspend: true });
     const { code, stderr } = await diff();
@@ -441,26 +449,36 @@ describe('kubectl convoy waves plan NAME', () => {
   });
 });
 
-it.each([
+const RELEASE_INPUTS: [string, string][] = [
   ['a file', 'manifests'],
   ['a file', 'a kustomization'],
   ['stdin', 'a kustomization'],
-])('A Release in %s beside %s replaces the spec, and is no object', async (from, input) => {
-  await applied(configMapYaml('web'));
-  const spec = {
-    source: { configMap: { name: 'none' } },
-    content: { type: 'auto' },
-    mutations: [{ type: 'labels', labels: { a: 'b' } }],
-  };
-  const stdin = JSON.stringify({ apiVersion: API_VERSION, kind: 'Release', metadata: { name: NAME }, spec });
-  const release = from === 'stdin' ? '-' : await file(stdin);
-  const web = await file(configMapYaml('web'));
-  await writeFile(join(dirname(web), 'kustomization.yaml'), `resources: [${basename(web)}]`);
-  const files = ['-f', release, '-f', input === 'manifests' ? web : dirname(web)];
-  const { stdout, code } = await convoy(['release', 'diff', NAME, '-n', namespace(), ...files], { stdin });
-  expect(stdout).toMatch(/^\+ +a: b$[^]*^1 would change$/m);
-  expect(code).toBe(1);
-});
+];
+
+it.each(someOf(RELEASE_INPUTS, { short: 1, long: RELEASE_INPUTS.length }))(
+  'A Release in %s beside %s replaces the spec, and is no object',
+  async (from, input) => {
+    await applied(configMapYaml('web'));
+    const spec = {
+      source: { configMap: { name: 'none' } },
+      content: { type: 'auto' },
+      mutations: [{ type: 'labels', labels: { a: 'b' } }],
+    };
+    const stdin = JSON.stringify({
+      apiVersion: API_VERSION,
+      kind: 'Release',
+      metadata: { name: NAME },
+      spec,
+    });
+    const release = from === 'stdin' ? '-' : await file(stdin);
+    const web = await file(configMapYaml('web'));
+    await writeFile(join(dirname(web), 'kustomization.yaml'), `resources: [${basename(web)}]`);
+    const files = ['-f', release, '-f', input === 'manifests' ? web : dirname(web)];
+    const { stdout, code } = await convoy(['release', 'diff', NAME, '-n', namespace(), ...files], { stdin });
+    expect(stdout).toMatch(/^\+ +a: b$[^]*^1 would change$/m);
+    expect(code).toBe(1);
+  },
+);
 
 it('A Release of the same name in another namespace is one of the manifests', async () => {
   await applied(configMapYaml('web'));

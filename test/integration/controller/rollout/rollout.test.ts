@@ -194,7 +194,7 @@ describe('A failed wave', () => {
     },
   );
 
-  test('with policy OnReleaseFailure is rolled back at the deadline', async () => {
+  test('with policy OnReleaseFailure is rolled back at the deadline', LONG_ONLY, async () => {
     const first = await healthy(specOf('OnReleaseFailure'));
     await releases.inline(failing);
     const back = await releases.until(rolloutIs('RolledBack'));

@@ -41,10 +41,11 @@ test('a job that throws fails alone, and its process takes the next one', async 
 });
 
 test('a job that needs too much memory or time is ended, and says so', async () => {
-  const made = sandboxes({ timeoutMs: 8_000 });
+  const made = sandboxes({ timeoutMs: 50_000 });
   const memory = made.run({ do: 'parse', values: 20_000_000 }, at);
   await expect(memory).rejects.toMatchObject({ name: 'SandboxEnded', limit: 'memory' });
-  await expect(made.run({ do: 'loop' }, at)).rejects.toMatchObject({ name: 'SandboxEnded', limit: 'time' });
+  const time = sandboxes({ timeoutMs: 1_000 }).run({ do: 'loop' }, at);
+  await expect(time).rejects.toMatchObject({ name: 'SandboxEnded', limit: 'time' });
   expect(await made.run({ do: 'parse', values: 10 }, at)).toBe(11);
 }, 60_000);
 
