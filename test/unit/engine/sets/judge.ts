@@ -71,6 +71,11 @@ export class Judge {
       const live = own.flatMap(([name]) => world.releases.get(name) ?? []);
       if (live.every((release) => contentOf(release) === own[0]?.[1])) this.#installing.add(app);
     }
+    for (const [name, content] of this.#had) {
+      if (world.releases.has(name)) continue;
+      this.#had.delete(name);
+      this.#tried.get(content)?.clusters.delete(partsOf(name)[1]);
+    }
     if (world.releases.size > 0) this.resumed();
     this.#deletedMs = [];
   }
