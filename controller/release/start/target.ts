@@ -104,9 +104,10 @@ export async function targetOf(
   if ((chart ?? hooks ?? jobs) === undefined) return undefined;
   const namespace = namespaceOf(run.release, inventory.entries().filter(mayShowInstallation));
   if (target?.namespace === namespace) return target;
-  for (const of of [namespace, 'kube-system']) {
-    const live = await readNamespace(run, of);
-    if (live !== 'unreadable') return live && { namespace, id: idOf(live), ...(of !== namespace && { of }) };
+  for (const name of [namespace, 'kube-system']) {
+    const live = await readNamespace(run, name);
+    if (live !== 'unreadable')
+      return live && { namespace, id: idOf(live), ...(name !== namespace && { of: name }) };
   }
   return { namespace };
 }

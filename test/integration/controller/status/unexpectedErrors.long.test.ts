@@ -18,7 +18,7 @@ const STEPS = [
   ...['migrate', 'takeRequest', 'begin', 'readSource', 'renderSource', 'planRender', 'decide', 'testRender'],
   ...[
     'storeAttempt',
-    'preSync',
+    'runPreSyncHooks',
     'applyWaves',
     'prune',
     'postSync',
