@@ -159,7 +159,7 @@ describe('kubectl convoy release history', () => {
     expect(corrupt.stderr).toMatch(/cannot be read\n {2}why: the stored render is corrupt/);
   });
 
-  it.each([[['show']], [['diff', '1']], [['show', '0']], [['show', 'sha256:xyz']], [['list']]])(
+  it.each([[['show']], [['diff', '1']], [['show', '1.5']], [['show', 'sha256:xyz']], [['list']]])(
     'exits with 2 for %j',
     async (words) => {
       expect(await release('history', ...words)).toMatchObject({ code: 2, stdout: '' });
@@ -185,7 +185,9 @@ describe('kubectl convoy release pin', () => {
       /^Release shop in \S+ is pinned to render sha256:\w{12} \(history 1\)\. Changes of its source are not applied\./,
     );
     await waitForReady(cluster.api, at(), 'Pinned');
-    expect((await read()).spec.pin).toEqual({ history: 1, reason: 'incident 1234' });
+    const { spec, status } = await read();
+    expect(spec.pin).toEqual({ renderRef: await renderOf(1), reason: 'incident 1234' });
+    expect(status?.pin?.history).toBe(1);
     expect(await release('diff', '--to', '1')).toMatchObject({ code: 0 });
     expect((await release('pin', ...pin)).stdout).toContain('is already pinned to');
 
