@@ -6,8 +6,11 @@ import { progressText } from './progress.ts';
 
 const run = promisify(execFile);
 
-/** Builds share compiled packages only if they have the same flags and environment, so no caller sets its own. */
-const COMPILE_FLAGS = ['-trimpath', '-buildvcs=false'] as const;
+/**
+ * Builds share compiled packages only if they have the same flags and environment, so no caller sets its own. All programs are linked
+ * without debug information, so the compiler need not write it.
+ */
+const COMPILE_FLAGS = ['-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false'] as const;
 
 /** Interval of progress messages. */
 const PROGRESS_EVERY_MS = 10_000;
@@ -112,7 +115,8 @@ async function compile(build: GoBuild, onPackage: () => void): Promise<void> {
     ['build', '-v', ...COMPILE_FLAGS, '-ldflags', ldflags, '-o', output, ...packages],
     {
       cwd: folder,
-      env: goEnvironment(build.linuxOn),
+      // The compiler collects garbage less often, which saves CPU time.
+      env: { GOGC: '300', ...goEnvironment(build.linuxOn) },
       stdio: ['ignore', 'ignore', 'pipe'],
     },
   );
