@@ -30,6 +30,7 @@ test('The inventory lists each object with its UID, wave, stage and render', asy
   const web = await releases.find('configmaps/web');
   const titanic = await releases.find('boats/titanic', `/apis/${group}/v1`);
   expect(shard?.['spec']).toEqual({
+    checkpoint: expect.stringContaining(String(renderRef)) as string,
     entries: [
       expect.objectContaining({ name: `boats.${group}`, namespace: '', wave: 0, stage: 'Types', renderRef }),
       expect.objectContaining({
