@@ -11,6 +11,7 @@ import { type Found, type Findings, stopped } from '../outcome/found.ts';
 import { healthReader, isAssessed, overallHealth, recordHealth } from '../health/health.ts';
 import { redundantEntries } from '../../../apply/stored/inventory.ts';
 import { listObjects } from '../rendering/listing.ts';
+import { confirmTarget } from '../start/target.ts';
 import { heldForHealth, neededNow } from './needed.ts';
 import { isRelease } from '../../../engine/plan/deletion.ts';
 import { markRedundant, prune } from './prune.ts';
@@ -78,6 +79,7 @@ export async function sendWaves(
   const gates = isRollback ? undefined : healthOf;
   const done: Waves = {};
   try {
+    await confirmTarget(run, current.inventory);
     const result = await applyWaves(run, current, { ...options, healthOf: gates });
     reportChanges(run, renderRef, result);
     const waves = gates === undefined ? result.waves : withHealth(result.waves, plan, gates);

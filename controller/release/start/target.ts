@@ -35,7 +35,7 @@ export async function checkTarget(run: ReleaseRun): Promise<void> {
   if (status.target?.id === undefined) return;
   const store = new InventoryStore(services.home.client, release, services.inventories);
   const inventory = await store.read();
-  const applied = inventory.entries().filter(({ uid }) => uid !== undefined);
+  const applied = appliedIn(inventory);
   if (areSeen(run, applied)) return;
 
   const { namespace, id, of = namespace } = status.target;
@@ -65,6 +65,24 @@ export async function checkTarget(run: ReleaseRun): Promise<void> {
   if (isRestored || (await isAnyInstalled(run, witnessesAmong(there))))
     await stored.write(omit(status, 'target'));
   else await forgetInstallation(run, { store, inventory }, namespace);
+}
+
+/**
+ * Looks at the target again before objects are sent, since a render or a dry run can take longer than a rebuild. One object in the new
+ * Namespace would make it count as installed.
+ * @throws Halt `Retrying` if it was replaced after checkTarget
+ */
+export async function confirmTarget(run: ReleaseRun, inventory: Inventory): Promise<void> {
+  const { namespace = '', id, of = namespace } = run.stored.release.status?.target ?? {};
+  if (id === undefined || areSeen(run, appliedIn(inventory))) return;
+  const live = await readNamespace(run, of);
+  if (live === 'unreadable' || (live !== undefined && idOf(live) === id)) return;
+  const message = `the Namespace ${of} was deleted during the sync – the sync starts again`;
+  throw new Halt(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
+}
+
+function appliedIn(inventory: Inventory): InventoryEntry[] {
+  return inventory.entries().filter(({ uid }) => uid !== undefined);
 }
 
 function areSeen({ services, release }: ReleaseRun, entries: readonly InventoryEntry[]): boolean {

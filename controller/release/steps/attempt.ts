@@ -14,6 +14,7 @@ import { healthReader } from '../health/health.ts';
 import { isWhollyApplied } from '../rendering/listing.ts';
 import { type Decided, type Rolling, rolloutAt } from '../health/rollout.ts';
 import { applyAhead } from '../applying/ahead.ts';
+import { confirmTarget } from '../start/target.ts';
 
 /** What one step adds. */
 export type Preparation = Findings<'attempt' | 'rollout' | 'waves'> & Observed;
@@ -45,7 +46,10 @@ export async function storeBeforeHooks(rolling: Rolling, found: Prepared): Promi
 
 /** First applies the objects that the hooks need. @throws Halt while a hook runs */
 export async function runPreSyncHooks({ run, current, hooks }: Rolling): Promise<Preparation> {
-  if (hooks.isDue) await applyAhead(run, current, hooks.pendingBefore());
+  if (hooks.isDue) {
+    await confirmTarget(run, current.inventory);
+    await applyAhead(run, current, hooks.pendingBefore());
+  }
   await hooks.preSync();
   return {};
 }

@@ -1,9 +1,10 @@
 // What the losses of the comparison with helm do not draw.
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
 import { lose } from '../../../helm/losses.ts';
 import { createChart, hookJob, setRound } from '../../../sources/chart.ts';
+import { JudgingWebhook } from '../../../support/admissionWebhook.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
@@ -18,6 +19,8 @@ const passwordIn = (namespace?: string) => kubectl('get secret db -o jsonpath={.
 const SECRET =
   'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {password: "{{ randAlpha 16 }}", round: "{{ .Values.round }}"}\n';
 const CHART = [SECRET, hookJob('init', 'pre-install'), hookJob('migrate', 'pre-upgrade')].join('---\n');
+const SEED_JOB =
+  'apiVersion: batch/v1\nkind: Job\nmetadata: {name: seed}\nspec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}';
 
 function web(container: object, annotations = {}) {
   const template = {
@@ -155,16 +158,36 @@ test(
 
 test('On a rebuilt target, the Jobs of plain manifests run again', LONG_ONLY, async () => {
   const target = await createNamespace(releases.cluster.api);
-  const job =
-    'apiVersion: batch/v1\nkind: Job\nmetadata: {name: seed}\nspec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}';
   await releases.create({
-    source: { inline: `${configMapYaml('web')}\n---\n${job}` },
+    source: { inline: `${configMapYaml('web')}\n---\n${SEED_JOB}` },
     targetNamespace: target,
     healthAssessment: {},
   });
   await releases.ready('Applied');
   await rebuild(target);
   await expect.poll(() => kubectl('get jobs -o name', target)).toBe('job.batch/seed\n');
+});
+
+test('A target that is rebuilt in the middle of a reconcile gets an install too', LONG_ONLY, async () => {
+  const { api } = releases.cluster;
+  const target = await createNamespace(api);
+  const source = (round: string) => `${configMapYaml('web', { round })}\n---\n${SEED_JOB}`;
+  await releases.create({ source: { inline: source('1') }, targetNamespace: target, healthAssessment: {} });
+  await releases.ready('Applied');
+
+  // The reconcile stores its render after the dry run, and before the first wave.
+  let rebuilt: Promise<void> | undefined;
+  const watched = { resource: 'secrets', operation: 'CREATE', timeoutSeconds: 30 };
+  const webhook = await JudgingWebhook.start(api, releases.namespace, watched, async ({ dryRun }) => {
+    if (!dryRun) await (rebuilt ??= rebuild(target));
+    return undefined;
+  });
+  onTestFinished(() => webhook.end());
+  await webhook.inUse(() => kubectl('create secret generic probe --dry-run=server'));
+  await releases.inline(source('2'));
+  await releases.ready('Applied');
+  expect(rebuilt).toBeDefined();
+  expect(await kubectl('get jobs -o name', target)).toBe('job.batch/seed\n');
 });
 
 test(
