@@ -23,7 +23,7 @@ data: {round: "{{ $.Values.round }}", text: {{ repeat 500 "a" }}}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: map-0}
+metadata: {}
 `,
 };
 
@@ -62,7 +62,7 @@ test(
     for (let round = 0; round < ROUNDS; round += 1) {
       const content = { type: 'helm', helm: { values: { round } } };
       const spec = { source: { configMap: { name: 'chart' } }, content };
-      await platform.refuses(spec, /ConfigMap map-0 .* is already defined/);
+      await platform.refuses(spec, /metadata\.name is missing/);
     }
     over.abort();
     await measuring;

@@ -159,8 +159,11 @@ test('Hostile sources are rejected by name, quickly, and without much memory', a
     const mostMiB = /^a chart (that takes all memory|that computes|with too much output)/.test(name)
       ? DEFAULT_BUDGET.memoryMiB + LIMITS.extraMiB
       : LIMITS.extraMiB;
+    // Nothing but its budget of CPU time ends a computation.
+    const budgetSeconds = name.startsWith('a chart that computes') ? DEFAULT_BUDGET.cpuMs / 1000 : 0;
+    const mostSeconds = budgetSeconds + LIMITS.seconds * slowness();
     expect(readyMessage(await releases.get(release)), name).toMatch(says);
-    if ((ARE_TIMES_CHECKED && seconds > LIMITS.seconds * slowness()) || extraMiB > mostMiB) tooMuch.push(use);
+    if ((ARE_TIMES_CHECKED && seconds > mostSeconds) || extraMiB > mostMiB) tooMuch.push(use);
   }
   memory.stop();
   await controller.stop();
