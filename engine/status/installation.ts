@@ -89,7 +89,7 @@ function isInstalling(status: ReleaseStatus, wanted: string): boolean {
 
 /** The status after the target was replaced by an empty one. The stored random values, the history and a rollback stay. */
 export function withoutInstallation(status: ReleaseStatus): ReleaseStatus {
-  const { attempt, rollout } = status;
+  const { attempt, rollout, lastAttempted } = status;
   const rest = omit(
     withLostRenders(status),
     'lastSuccessful',
@@ -100,7 +100,11 @@ export function withoutInstallation(status: ReleaseStatus): ReleaseStatus {
     'target',
   );
   if (rollout?.state === 'RolledBack' || attempt?.kind === 'Rollback') return rest;
-  return omit(rest, 'attempt', 'rollout', 'lastHealthy', 'probation', 'stranded');
+  return {
+    ...omit(rest, 'attempt', 'rollout', 'lastHealthy', 'probation', 'stranded'),
+    // Manual mode would go on reporting the failure on the old target.
+    ...(lastAttempted && { lastAttempted: omit(lastAttempted, 'failure') }),
+  };
 }
 
 /** The status in which the cluster decides again about each render, or about one. */

@@ -99,8 +99,9 @@ async function forgetInstallation(
   { store, inventory }: { store: InventoryStore; inventory: Inventory },
   namespace: string,
 ): Promise<void> {
+  // A recorded health says that the render has applied the object, and a Job that was applied does not run again.
   for (const entry of inventory.entries())
-    if (isJob(entry) || entry.purged === true) inventory.set(omit(entry, 'uid', 'purged'));
+    if (isJob(entry) || entry.purged === true) inventory.set(omit(entry, 'uid', 'purged', 'health'));
   await store.write(inventory, services.now().getTime());
   services.observer.forget(storeKey(release));
   await stored.write(withoutInstallation(stored.release.status ?? {}));

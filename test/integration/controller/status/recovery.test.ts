@@ -21,6 +21,7 @@ const SECRET =
 const CHART = [SECRET, hookJob('init', 'pre-install'), hookJob('migrate', 'pre-upgrade')].join('---\n');
 const SEED_JOB =
   'apiVersion: batch/v1\nkind: Job\nmetadata: {name: seed}\nspec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}';
+const WITH_JOB = `${configMapYaml('web')}\n---\n${SEED_JOB}`;
 
 function web(container: object, annotations = {}) {
   const template = {
@@ -156,17 +157,28 @@ test(
   },
 );
 
-test('On a rebuilt target, the Jobs of plain manifests run again', LONG_ONLY, async () => {
-  const target = await createNamespace(releases.cluster.api);
-  await releases.create({
-    source: { inline: `${configMapYaml('web')}\n---\n${SEED_JOB}` },
-    targetNamespace: target,
-    healthAssessment: {},
-  });
-  await releases.ready('Applied');
-  await rebuild(target);
-  await expect.poll(() => kubectl('get jobs -o name', target)).toBe('job.batch/seed\n');
-});
+test.for([
+  ['DryRunFailed', {}, {}],
+  ['Suspended', { suspend: true }, { suspend: null }],
+  ['WaitingForSync', { syncPolicy: { mode: 'Manual' } }, { syncPolicy: { mode: 'Automatic' } }],
+  ['RenderFailed', { source: { inline: 'a: [' } }, { source: { inline: WITH_JOB } }],
+] as const)(
+  'On a rebuilt target, the Jobs of plain manifests run again, also after %s',
+  LONG_ONLY,
+  async ([reason, hold, free]) => {
+    const target = await createNamespace(releases.cluster.api);
+    await releases.create({ source: { inline: WITH_JOB }, targetNamespace: target, healthAssessment: {} });
+    await releases.ready('Applied');
+    await releases.patch({ spec: hold });
+    await kubectl(`delete namespace ${target}`);
+    if (reason !== 'Suspended') await releases.until(({ status }) => status?.lastSuccessful === undefined);
+    await releases.ready(reason);
+    await kubectl(`create namespace ${target}`);
+    await releases.patch({ spec: free });
+    await releases.ready('Applied');
+    expect(await kubectl('get jobs -o name', target)).toBe('job.batch/seed\n');
+  },
+);
 
 test('A target that is rebuilt in the middle of a reconcile gets an install too', LONG_ONLY, async () => {
   const { api } = releases.cluster;
