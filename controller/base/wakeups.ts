@@ -31,9 +31,10 @@ export class Wakeups {
   add(release: string, wait: (signal: AbortSignal) => Promise<void>): void {
     const controller = this.#waits.getOrInsertComputed(release, () => new AbortController());
     void wait(controller.signal)
-      .catch((error: unknown) =>
-        this.#log.warn({ release, err: error }, 'waiting failed; the Release is reconciled again'),
-      )
+      .catch((error: unknown) => {
+        if (!controller.signal.aborted)
+          this.#log.warn({ release, err: error }, 'waiting failed; the Release is reconciled again');
+      })
       .finally(() => {
         if (!controller.signal.aborted) this.#wake(release);
       });
