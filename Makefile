@@ -65,7 +65,10 @@ build: install ## dist/kubectl-convoy, and dist/image: the programs that run in 
 	@node tools/plugin/build.ts
 	@node tools/image/build.ts
 
-controlplane: kubernetes registry tools debian ## the Kubernetes and all other programs that tests run on (built once, then cached)
+# apt mostly waits, so it runs beside Go. The builds take turns, because they share compiled packages.
+controlplane: install ## the Kubernetes and all other programs that tests run on (built once, then cached)
+	@$(MAKE) --no-print-directory debian & apt=$$!; trap wait EXIT; \
+	  $(MAKE) --no-print-directory kubernetes registry tools; wait $$apt
 
 kubernetes: install ## only the Kubernetes, which is all that benchmarks need (built once, then cached)
 	@node test/controlplane/conda.ts

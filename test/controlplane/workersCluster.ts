@@ -68,7 +68,7 @@ export function writeOutcome(dir: string, failure = ''): void {
 }
 
 /**
- * Waits for the cluster of this worker, which starts while the unit tests run.
+ * Waits for the cluster of this worker, which starts with the first file that needs one.
  * @throws Error with the reason if it failed to start
  */
 export async function clusterIsUp(): Promise<void> {

@@ -8,26 +8,32 @@ import { writeOutcome } from '../controlplane/workersCluster.ts';
 /** The clusters of a test run, one per worker. */
 export interface Clusters {
   addresses: ClusterAddress[];
+  /** Returns at once, and does nothing the second time. Tests wait with `clusterIsUp`. */
+  start: () => void;
   end: () => Promise<void>;
 }
 
-/**
- * Starts control planes with the CRDs of Convoy in the background, or uses the cluster from
- * CONVOY_TEST_KUBECONFIG. Tests wait for them with `clusterIsUp`.
- */
-export async function startClusters(count: number): Promise<Clusters> {
+/** Prepares control planes with the CRDs of Convoy, or uses the cluster from CONVOY_TEST_KUBECONFIG. */
+export async function prepareClusters(count: number): Promise<Clusters> {
   const given = process.env['CONVOY_TEST_KUBECONFIG'] ?? '';
   if (given !== '') {
     const binDir = folderOnPath('kubectl');
     await installCrds(join(binDir, 'kubectl'), given);
-    return { addresses: [{ kubeconfigPath: given, binDir }], end: () => Promise.resolve() };
+    return {
+      addresses: [{ kubeconfigPath: given, binDir }],
+      start: () => undefined,
+      end: () => Promise.resolve(),
+    };
   }
   const planes = await Promise.all(Array.from({ length: count }, () => prepareControlPlane()));
-  const starting = planes.map(start);
+  let starting: Promise<unknown> | undefined;
   return {
     addresses: planes.map(({ kubeconfigPath, binDir, dir }) => ({ kubeconfigPath, binDir, dir })),
+    start: () => {
+      starting ??= Promise.all(planes.map(start));
+    },
     end: async () => {
-      await Promise.all(starting);
+      await starting;
       await Promise.all(planes.map((plane) => plane.stop()));
     },
   };

@@ -10,7 +10,7 @@ import {
 } from 'vitest/node';
 import { ensurePrograms } from '../../tools/programs/go.ts';
 import { sized } from '../support/size.ts';
-import { startClusters } from './clusters.ts';
+import { type Clusters, prepareClusters } from './clusters.ts';
 import { countTests, type FileOutcome, summary } from './counts.ts';
 import { Journal } from './journal.ts';
 import { longTests } from './longTests.ts';
@@ -59,7 +59,18 @@ process.env['PATH'] = `${programs}${delimiter}${process.env['PATH'] ?? ''}`;
 const recorder = {
   onTestModuleEnd: (module: TestModule) => journal?.add(fileOutcome(pathOf(module), module, []), seed),
 };
-const vitest = await createVitest('test', { run: true, watch: false, reporters: ['default', recorder] });
+// Even an idle control plane takes CPU time, so none runs beside the unit tests.
+let clusters: Clusters | undefined;
+const starter = {
+  onTestModuleQueued: ({ project }: TestModule) => {
+    if (project.name === 'cluster') clusters?.start();
+  },
+};
+const vitest = await createVitest('test', {
+  run: true,
+  watch: false,
+  reporters: ['default', recorder, starter],
+});
 await vitest.standalone();
 const found = await vitest.globTestSpecifications(paths);
 const specifications = (isWholeLongRun ? longTests(found) : found).filter(
@@ -89,7 +100,7 @@ process.exit(counts.failed > 0 ? 1 : 0);
 async function run(chosen: TestSpecification[]): Promise<Run> {
   const onClusters = chosen.filter(({ project }) => project.name === 'cluster');
   const workers = onClusters[0]?.project.config.maxWorkers ?? 1;
-  const clusters = await startClusters(Math.min(workers, onClusters.length));
+  clusters = await prepareClusters(Math.min(workers, onClusters.length));
   try {
     vitest.provide('clusters', clusters.addresses);
     const { unhandledErrors } = await vitest.runTestSpecifications(chosen, true);

@@ -11,6 +11,7 @@ import { generatedFiles, outdatedFiles } from '../../../tools/generate/generate.
 import { LONG_ONLY } from '../../support/size.ts';
 
 const root = join(import.meta.dirname, '../../..');
+const generated = await generatedFiles();
 
 describe('The generated files', () => {
   let copy: string;
@@ -38,8 +39,8 @@ describe('The generated files', () => {
     ]);
   });
 
-  it('include the CRDs, the API reference, the commands, the health rules, the webhook configurations, the dashboard and the alerts', async () => {
-    const paths = [...(await generatedFiles()).keys()];
+  it('include the CRDs, the API reference, the commands, the health rules, the webhook configurations, the dashboard and the alerts', () => {
+    const paths = [...generated.keys()];
     expect(paths.filter((path) => !path.startsWith('docs/on-call/'))).toEqual([
       'manifests/crds/releases.yaml',
       'manifests/crds/clusters.yaml',
@@ -62,8 +63,8 @@ describe('The generated files', () => {
   });
 });
 
-test('Each reason that needs attention has its On-call page', async () => {
-  const paths = new Set((await generatedFiles()).keys());
+test('Each reason that needs attention has its On-call page', () => {
+  const paths = new Set(generated.keys());
   const { Applied: _, AllHealthy: _healthy, NotAssessed: _assessed, ...ofReleases } = READY_MEANINGS;
   const { Connected: _connected, ...ofClusters } = CLUSTER_REASONS;
   const { RulesValid: _valid, ...ofRuleSets } = RULE_SET_REASONS;

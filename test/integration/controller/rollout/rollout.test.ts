@@ -4,7 +4,7 @@ import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { configMapIn, deploymentIn, type Fate, type Place, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, rolloutIs, useReleases } from '../fixture.ts';
-import { LONG_ONLY } from '../../../support/size.ts';
+import { LONG_ONLY, someOf } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -120,7 +120,7 @@ describe('A deadline that expires', () => {
     await releases.event('Warning', 'RolloutFailed', 'did not become healthy within 3s');
   });
 
-  test.each(['OnReleaseFailure', 'OnWaveFailure'] as const)(
+  test.each(someOf(['OnReleaseFailure', 'OnWaveFailure'] as const, { short: 1, long: 2 }))(
     'with policy %s rolls back to the last healthy render',
     async (rollback) => {
       const prune = { syncPolicy: { prune: { orphaned: true } } };
