@@ -519,6 +519,13 @@ export const releaseStatus = object('Observed state of the Release; written only
     }),
   ),
   bringsReleases: optional(boolean('If true, its render has Releases or sets that are not applied yet.')),
+  removedReleases: optional(
+    list(
+      'While it waits for other Releases: UIDs of the Releases that it is going to prune. Others may take their objects.',
+      string('A UID.', 128),
+      { maxItems: MAX_AWAITED },
+    ),
+  ),
   replaced: optional(
     object(
       'The last change of the render. A prune finds by it which other Releases the same commits have touched.',

@@ -16,6 +16,7 @@ import { isForbidden, isNotFound, unless, unlessGone } from '../../kube/transpor
 import { CONCURRENCY, type TargetCluster } from '../cluster/cluster.ts';
 import { OwnershipConflict } from '../cluster/errors.ts';
 import type { Inventory } from '../stored/inventory.ts';
+import { RemovedReleases } from './removedReleases.ts';
 
 /** What decides whose an object is. */
 export interface OwnershipScope {
@@ -95,7 +96,7 @@ export async function ownershipOf(
   const isFree = shared !== undefined || (isKnown && isOwnedBy(live, release));
   const other = isFree ? undefined : await otherOwner(scope, { key, live });
   const owner =
-    other !== undefined && ((await givesUp(scope, other)) || (await isLeaving(scope, other)))
+    other !== undefined && ((await givesUp(scope, other)) || (await outlasts(scope, other)))
       ? undefined
       : other;
   return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs, owner }) };
@@ -131,28 +132,15 @@ function givesUp(scope: OwnershipScope, owner: string): Promise<boolean> {
   return givenUp.getOrInsertComputed(scope, () => new Map()).getOrInsertComputed(owner, find);
 }
 
-const leaving = new WeakMap<OwnershipScope, Map<string, Promise<boolean>>>();
+const removedIn = new WeakMap<OwnershipScope, RemovedReleases>();
 
-/** Whether the parent of a Release is about to prune it. The gate before that prune may wait for the one that takes its place. */
-function isLeaving(scope: OwnershipScope, owner: string): Promise<boolean> {
+/** Whether a prune is going to delete the owner, and not this Release. Two that both go would take the object in turns. */
+async function outlasts(scope: OwnershipScope, owner: string): Promise<boolean> {
   const { home, target, release } = scope;
   const [name = '', namespace = ''] = owner.split(' in ');
-  const find = async (): Promise<boolean> => {
-    if (labelledOwner(release) === '' || (!target.isHome && namespace !== release.metadata.namespace))
-      return false;
-    const live = await home.get(RESOURCES.Release, { namespace, name });
-    const [place = '', parent] = labelledOwner(live).split('/');
-    if (parent === undefined || keptBy(live) !== undefined) return false;
-    const { items } = await home.listAll<ReleaseInventory>(RESOURCES.ReleaseInventory, {
-      namespace: place,
-      labelSelector: `${RELEASE_LABEL}=${parent}`,
-    });
-    const entry = items.flatMap(({ spec }) => spec.entries).find(({ uid }) => uid === live.metadata.uid);
-    return entry?.leaving !== undefined && (entry.kept ?? entry.handedOver) === undefined;
-  };
-  return leaving
-    .getOrInsertComputed(scope, () => new Map())
-    .getOrInsertComputed(owner, async () => (await find().catch(unless(isNotFound, isForbidden))) ?? false);
+  if (!target.isHome && namespace !== release.metadata.namespace) return false;
+  const removed = removedIn.getOrInsertComputed(scope, () => new RemovedReleases(home));
+  return (await removed.has({ namespace, name })) && !(await removed.has(release.metadata));
 }
 
 /**

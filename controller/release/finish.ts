@@ -37,7 +37,9 @@ export async function finish(run: ReleaseRun, read: Release, found: Found): Prom
   services.notifier.sendCommits(stored.release, status.commits);
   if (stored.release !== read) announce(services, read, status, found.stoppedAt);
   const hasFewer = (status.inventory?.entries ?? 0) < (read.status?.inventory?.entries ?? 0);
-  const hasOtherWaits = !isDeepStrictEqual(status.unpruned, read.status?.unpruned);
+  const hasOtherWaits =
+    !isDeepStrictEqual(status.unpruned, read.status?.unpruned) ||
+    !isDeepStrictEqual(status.removedReleases, read.status?.removedReleases);
   if (
     hasFewer ||
     hasOtherWaits ||

@@ -14,7 +14,7 @@ import type { Clusters } from '../clusters/clusters.ts';
 import { WAITS_FOR_OTHERS } from '../observer/heirs.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { assess, writeInventory } from './applying/apply.ts';
-import { childrenOf } from './applying/children.ts';
+import { childrenOf, removedChildren } from './applying/children.ts';
 import { labelledForOthers } from './applying/dryRun.ts';
 import { handOver } from './applying/handOver.ts';
 import { compareRender } from './drift.ts';
@@ -58,7 +58,11 @@ export async function whileUnapplied(
       })))),
     ...((await settleStranded(run, current, found)) ??
       (!isKnown && (await runningHealth(run, current).catch(unlessFailed)))),
-    ...(current && WAITS_FOR_OTHERS.has(stop.reason) && (await handOver(run, current))),
+    ...(current &&
+      WAITS_FOR_OTHERS.has(stop.reason) && {
+        ...(await handOver(run, current)),
+        removedReleases: removedChildren(run, current),
+      }),
   };
 }
 

@@ -105,6 +105,7 @@ interface OfUnapplied {
   /** See `status.awaited`. */
   awaited?: readonly string[];
   bringsReleases?: true;
+  removedReleases?: readonly string[];
   stranded?: Stranded;
   /** The health, and what is applied, are those of an earlier render, so they say nothing about a new generation. */
   isOfEarlier?: true;

@@ -69,6 +69,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     inFleet: 'inFleet' in progress ? progress.inFleet : before.inFleet,
     awaited: awaitedOf(before, progress),
     bringsReleases: progress.bringsReleases ?? (hasSeenObjects(progress) ? undefined : before.bringsReleases),
+    removedReleases: removedOf(before, progress),
     replaced: replacedOf(before, progress, now),
     unpruned: progress.waiting === undefined ? before.unpruned : unprunedOf(progress.waiting),
     sync: requests.sync,
@@ -144,6 +145,10 @@ function hasSeenObjects({ stop, render, ready }: Progress): boolean {
 function awaitedOf({ awaited }: ReleaseStatus, progress: Progress): string[] | undefined {
   const { stop, awaited: found } = progress;
   return someOf(stop?.awaited ?? found ?? (hasSeenObjects(progress) ? [] : awaited), MAX_AWAITED);
+}
+
+function removedOf({ removedReleases }: ReleaseStatus, progress: Progress): string[] | undefined {
+  return someOf(progress.removedReleases ?? (hasSeenObjects(progress) ? [] : removedReleases), MAX_AWAITED);
 }
 
 function requestsOf(before: ReleaseStatus, progress: Progress): Requests {

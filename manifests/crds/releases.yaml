@@ -3231,6 +3231,15 @@ spec:
                 bringsReleases:
                   type: boolean
                   description: If true, its render has Releases or sets that are not applied yet.
+                removedReleases:
+                  type: array
+                  items:
+                    type: string
+                    description: A UID.
+                    maxLength: 128
+                  description: "While it waits for other Releases: UIDs of the Releases that it is going to prune. Others may take their objects."
+                  maxItems: 5000
+                  x-kubernetes-list-type: atomic
                 replaced:
                   type: object
                   required:

@@ -35,7 +35,7 @@ export async function faultsIn(cluster: Cluster, history: readonly Commit[]): Pr
         isLast: index === history.length - 1,
       });
       if (faults.length > 0)
-        return [...history.slice(0, index + 1).map(textOf), ...faults, ...(await play.states())];
+        return [faults.join('; '), ...history.slice(0, index + 1).map(textOf), ...(await play.states())];
     }
     return [];
   } finally {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { useAuditedCluster } from '../../../controlplane/fixture.ts';
 import { drawHistory } from '../../../moves/histories.ts';
 import { faultsIn } from '../../../moves/play.ts';
-import { repeats, SEED } from '../../../support/size.ts';
+import { repeats, SEED, sized } from '../../../support/size.ts';
 import { useOwnController } from '../../../support/useController.ts';
 
 const cluster = useAuditedCluster();
@@ -10,7 +10,10 @@ useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources']);
 
 /** A history mostly waits for the next fetch. */
 const AT_ONCE = 5;
-const seeds = Array.from({ length: repeats({ short: 1, long: 10 }) }, (_, index) => SEED + index);
+/** Histories that have found a fault. */
+const FIXED = sized({ short: [], long: [1_937_111_663] });
+const drawn = Array.from({ length: repeats({ short: 1, long: 10 }) }, (_, index) => SEED + index);
+const seeds = [...drawn, ...FIXED];
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
 
 test.each(groups)(
@@ -19,7 +22,7 @@ test.each(groups)(
     const results = await Promise.allSettled(group.map((seed) => faultsIn(cluster, drawHistory(seed))));
     const lines = results.flatMap((result, index) => {
       const faults = result.status === 'fulfilled' ? result.value : [String(result.reason)];
-      return faults.length === 0 ? [] : [`seed ${group[index]}:\n  ${faults.join('\n  ')}`];
+      return faults.length === 0 ? [] : [`seed ${group[index]}: ${faults.join('\n  ')}`];
     });
     expect(lines.length, lines.join('\n')).toBe(0);
   },
