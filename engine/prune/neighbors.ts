@@ -34,13 +34,22 @@ function originsOf(maker: Maker): string[] {
 }
 
 /** An address can stand in a generator, in the values or in the template. */
-function sourcesNamedIn({ spec }: ReleaseSet): Source[] {
+function sourcesNamedIn({ spec = {} }: KubeObject): Source[] {
   const urls = new Set(JSON.stringify(spec).match(/(?<=")(?:\w+:\/\/|[\w.-]+@)[^"\\\s]+(?=")/g));
   return [...urls].map((url) => (url.startsWith('oci://') ? { oci: { url } } : { git: { url } }));
 }
 
 export function sharesRepository(one: Maker, other: Maker): boolean {
   return originsOf(one).some((origin) => originsOf(other).includes(origin));
+}
+
+/** Like sharesRepository, for a manifest that nobody has validated. */
+export function namesRepository(manifest: KubeObject, release: Release): boolean {
+  const addresses = sourcesNamedIn(manifest).map(originOf);
+  const text = JSON.stringify(manifest['spec'] ?? {});
+  return sourcesOf(release)
+    .flatMap((source) => originOf(source) ?? [])
+    .some((origin) => addresses.includes(origin) || text.includes(JSON.stringify(origin)));
 }
 
 /** The Releases and sets of a cluster, and who has made whom. It goes by labels, which only decide who is asked. */

@@ -12,6 +12,7 @@ import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { type SourceTree, treeOf } from '../read/tree.ts';
 import { objectsNamedIn } from './named.ts';
 import { digestOfReads, type Reads, typeAt } from './reads.ts';
+import { type Rest, restOf } from './rest.ts';
 
 interface Patterns {
   include: readonly string[];
@@ -24,6 +25,7 @@ export type Question =
   | { folders: Patterns }
   | { files: Patterns }
   | { named: Reads }
+  | { outside: readonly Reads[] }
   | { reads: readonly Reads[] };
 
 export interface Elements {
@@ -37,7 +39,9 @@ export type AnswerTo<Q> = Q extends { type: string }
   ? KnownType
   : Q extends { reads: unknown } | { named: unknown }
     ? string[]
-    : Elements;
+    : Q extends { outside: unknown }
+      ? Rest
+      : Elements;
 
 /** Characters of the files of one generator. */
 const MAX_DATA = 8 * 1024 * 1024;
@@ -54,6 +58,7 @@ export async function answerTo<Q extends Question>(tree: SourceTree, question: Q
 async function anyAnswerTo(tree: SourceTree, question: Question): Promise<AnswerTo<Question>> {
   if ('type' in question) return typeAt(tree, question.type);
   if ('named' in question) return await objectsNamedIn(tree, question.named);
+  if ('outside' in question) return await restOf(tree, question.outside);
   if ('reads' in question) {
     const digests: string[] = [];
     for (const reads of question.reads) digests.push(await digestOfReads(tree, reads).catch(unknownReads));

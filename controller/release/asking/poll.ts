@@ -19,13 +19,23 @@ import { HOME } from '../../run/services.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import type { Reader, Wishes } from './reader.ts';
 
+export interface Silence {
+  /** Why it cannot answer. */
+  silence: string;
+  /** That is known to come with the change. */
+  isNew?: boolean;
+  /** The Releases and sets that it has not applied yet. */
+  coming?: readonly KubeObject[];
+  /** It cannot be rendered, and has made Releases before. */
+  isMaker?: boolean;
+}
+
 /** What one Release or set has said. */
 export type Reply = { from: Maker } & (
   | { wants: Wishes }
   /** It makes the Release that is being deleted again. */
   | { wantsAll: true }
-  /** `isNew`: that is known to come with the change. */
-  | { silence: string; isNew?: boolean; coming?: readonly KubeObject[] }
+  | Silence
 ) & {
     /** It is about a version of the asking Release that was left on purpose, and so counts only for data. */
     isAbandoned?: boolean;
@@ -179,7 +189,7 @@ export class Poll {
     const wishes = this.#wishes.get(from.metadata.uid);
     if (wishes === undefined)
       return this.#wishes.has(from.metadata.uid) && (isMaker || this.#hasTarget(from))
-        ? [{ from, silence: NOT_RENDERED }]
+        ? [{ from, silence: NOT_RENDERED, isMaker }]
         : [];
     const replies: Reply[] = this.#hasTarget(from) ? [{ from, wants: wishes }] : [];
     if (this.#run.services.others.targetOf(from) !== HOME || this.#run.services.command !== undefined)

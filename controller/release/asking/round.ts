@@ -135,7 +135,7 @@ class Tally {
       );
     if ('silence' in reply) {
       if (await this.#dropped.getOrInsertComputed(from, () => this.#poll.isDropped(from))) return false;
-      if (reply.isNew !== true && !(await this.#touched.has(from, parent, entry))) return false;
+      if (reply.isNew !== true && !(await this.#touched.has(reply, parent, entry))) return false;
     }
     if (await this.#mayWrite(from, entry)) return true;
     return (

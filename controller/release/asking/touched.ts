@@ -8,17 +8,23 @@ import {
   changedAt,
   commitsIn,
   type Maker,
+  namesRepository,
   sharesRepository,
   sourcesOf,
   writtenAt,
 } from '../../../engine/prune/neighbors.ts';
 import { originOf } from '../../../engine/source/place.ts';
 import { readsOf } from '../../../source/sets/pin.ts';
+import type { Reads } from '../../../source/survey/reads.ts';
+import type { Rest } from '../../../source/survey/rest.ts';
 import type { ReleaseRun } from '../../run/run.ts';
+import type { Silence } from './poll.ts';
 import type { Reader } from './reader.ts';
 
 /** Without a commit, changes belong together if they are so close in time (ms). Data gets more benefit of the doubt. */
 const TOGETHER_MS = { data: 600_000, other: 10_000 };
+
+type Silent = Silence & { from: Maker };
 
 /**
  * Finds out whether the change that has removed an object has also touched a Release or set that cannot answer
@@ -31,6 +37,7 @@ export class Touched {
   readonly #git: { source: Source; at: number } | undefined;
   readonly #found = new Map<string, Promise<boolean>>();
   readonly #names = new Map<Maker, Promise<readonly string[] | undefined>>();
+  readonly #rests = new Map<string | undefined, Promise<Rest | undefined>>();
 
   constructor(run: ReleaseRun, reader: Reader) {
     this.#run = run;
@@ -41,11 +48,17 @@ export class Touched {
   }
 
   /** @param parent the Release or set that makes the other one */
-  async has(other: Maker, parent: Maker | undefined, entry: InventoryEntry): Promise<boolean> {
+  async has(silent: Silent, parent: Maker | undefined, entry: InventoryEntry): Promise<boolean> {
+    const { from: other } = silent;
     const { at = '', after, by } = entry.leaving ?? {};
     const [old, next] = [after, by].map((revision) => this.#git && commitsIn(revision).at(this.#git.at));
     const isRecent = changedAt(other) >= Date.parse(at) - TOGETHER_MS[mayHoldData(entry) ? 'data' : 'other'];
-    if (old === undefined) return this.#isRewritten(other, parent, at) ?? isRecent;
+    if (old === undefined) {
+      const isByRevision = after !== undefined && by !== undefined && after !== by;
+      return (
+        (isByRevision && this.#readsSameSource(silent)) || (this.#isRewritten(other, parent, at) ?? isRecent)
+      );
+    }
     const isByCommit = next !== undefined && next !== old;
     if (
       (!isByCommit || (other.kind === 'ReleaseSet' && sharesRepository(other, this.#run.release))) &&
@@ -56,7 +69,38 @@ export class Touched {
       const found = await this.#differsFrom(old, other, parent).catch(this.#reader.unlessSilent);
       return found ?? isByCommit;
     });
-    return (await differs) || (await this.#namesIn(other))?.includes(`${entry.kind} ${entry.name}`) === true;
+    const name = `${entry.kind} ${entry.name}`;
+    if ((await differs) || (await this.#namesIn(other))?.includes(name) === true) return true;
+    if (!(await this.#mayReadAnyFile(silent))) return false;
+    const [before, now] = await Promise.all([this.#restAt(old), this.#restAt(undefined)]);
+    return now === undefined || now.digest !== before?.digest || now.named.includes(name);
+  }
+
+  /** Whether what is unknown of it comes from the repository of the Release that asks. */
+  #readsSameSource({ from, coming }: Silent): boolean {
+    const { release } = this.#run;
+    return coming?.some((manifest) => namesRepository(manifest, release)) ?? sharesRepository(from, release);
+  }
+
+  /** It does so through the Releases that it has not made yet. */
+  async #mayReadAnyFile(silent: Silent): Promise<boolean> {
+    const { from, coming, isMaker = false } = silent;
+    if (from.kind === 'ReleaseSet' || coming !== undefined) return this.#readsSameSource(silent);
+    return isMaker || (await this.#namesIn(from))?.some((name) => /^Release(?:Set)? /.test(name)) === true;
+  }
+
+  /** The files that the asking Release does not read. @param commit undefined for the latest one */
+  #restAt(commit: string | undefined): Promise<Rest | undefined> {
+    const { services, release, signal } = this.#run;
+    const { source = {} } = this.#git ?? {};
+    const survey = async (): Promise<Rest> => {
+      const files = await this.#reader.fetch(
+        release,
+        commit === undefined ? source : atCommit(source, commit),
+      );
+      return await services.renderer.survey(release, files, { outside: this.#sharedReads(release) }, signal);
+    };
+    return this.#rests.getOrInsertComputed(commit, () => survey().catch(this.#reader.unlessSilent));
   }
 
   /**
@@ -96,7 +140,7 @@ export class Touched {
   /** Both commits are read with the login of the Release that asks, since that of the other one may be what is broken. */
   async #hasOtherFiles(other: Release, old: string): Promise<boolean> {
     const { services, release, signal } = this.#run;
-    const reads = readsOf(other).flatMap((one) => (this.#isShared(one.source) ? [one.reads] : []));
+    const reads = this.#sharedReads(other);
     if (this.#git === undefined || reads.length === 0) return false;
     const { source } = this.#git;
     const [before = [], now = []] = await Promise.all(
@@ -121,6 +165,10 @@ export class Touched {
       );
     };
     return this.#names.getOrInsertComputed(other, () => search().catch(this.#reader.unlessSilent));
+  }
+
+  #sharedReads(release: Release): Reads[] {
+    return readsOf(release).flatMap((one) => (this.#isShared(one.source) ? [one.reads] : []));
   }
 
   #isShared(source: Source): boolean {

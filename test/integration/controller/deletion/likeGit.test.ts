@@ -11,7 +11,7 @@ useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources']);
 /** A history mostly waits for the next fetch. */
 const AT_ONCE = 5;
 /** Histories that have found a fault. */
-const FIXED = sized({ short: [], long: [1_937_111_663] });
+const FIXED = sized({ short: [], long: [1_937_111_663, 1_937_111_756, 1_937_111_763, 1_937_111_791] });
 const drawn = Array.from({ length: repeats({ short: 1, long: 10 }) }, (_, index) => SEED + index);
 const seeds = [...drawn, ...FIXED];
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
