@@ -37,6 +37,8 @@ export interface Situation {
   answersFor: (key: ObjectKey) => Answers | undefined;
   /** How long an object without data waits for an answer. A deletion waits no longer for anything. */
   limitMs: number;
+  /** UIDs of the heirs that a prune is going to delete. What is left to them might have no owner afterwards. */
+  removedHeirs?: ReadonlySet<string>;
   /** The objects block a new one. */
   isUrgent?: boolean;
   /** In milliseconds since the epoch. */
@@ -60,7 +62,9 @@ export function mayGoNow(entry: Leaving, situation: Situation): Verdict {
   const { release, answersFor, limitMs, now } = situation;
   const { deletionTimestamp } = release.metadata;
   const { heir } = answersFor(entry) ?? {};
-  if (heir !== undefined && (deletionTimestamp !== undefined || heir.hasApplied === true))
+  const isLeftAtOnce =
+    deletionTimestamp !== undefined && situation.removedHeirs?.has(heir?.uid ?? '') !== true;
+  if (heir !== undefined && (isLeftAtOnce || heir.hasApplied === true))
     return { is: 'leave', why: `it is handed over to ${heir.name}` };
   // It is not recorded to whom, so that one cannot be asked.
   if (entry.handedOver === true && entry.leaving?.wait === undefined)

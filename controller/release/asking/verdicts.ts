@@ -1,5 +1,6 @@
 import type { InventoryEntry, Leaving } from '../../../api/inventory.ts';
 import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
+import { RemovedReleases } from '../../../apply/live/removedReleases.ts';
 import type { Inventory } from '../../../apply/stored/inventory.ts';
 import { defined } from '../../../engine/objects/value.ts';
 import { takenBackBy } from '../../../engine/plan/deletion.ts';
@@ -83,13 +84,31 @@ export async function verdictsFor(
     const heir = answers?.heir ?? waiting.get(uids.get(keyString(key)) ?? '');
     return heir === undefined ? answers : { heir, silent: [] };
   };
-  const situation = { release, manifests, answersFor, isUrgent, now: services.now().getTime() };
+  const heirUids =
+    current === undefined ? entries.flatMap((entry) => answersFor(entry)?.heir?.uid ?? []) : [];
+  const removedHeirs = await removedAmong(run, new Set(heirUids));
+  const situation = { release, manifests, answersFor, removedHeirs, isUrgent, now: services.now().getTime() };
   const within = (limitMs: number): Map<string, Verdict> =>
     new Map(entries.map((entry) => [keyString(entry), mayGoNow(entry, { ...situation, limitMs })]));
   const verdicts = within(questions.limitMs);
   return [...verdicts.values()].some(({ is }) => is === 'wait') && (await mustEnd?.()) === true
     ? within(0)
     : verdicts;
+}
+
+/** Those of the other Releases with these UIDs that a prune is going to delete. */
+async function removedAmong(
+  { services, release }: ReleaseRun,
+  uids: ReadonlySet<string>,
+): Promise<Set<string>> {
+  const found = new Set<string>();
+  if (uids.size === 0) return found;
+  const removed = new RemovedReleases(services.home.client);
+  for (const { metadata } of services.heirs.releases.list()) {
+    const { uid = '' } = metadata;
+    if (uids.has(uid) && uid !== release.metadata.uid && (await removed.has(metadata))) found.add(uid);
+  }
+  return found;
 }
 
 /** No event tells of a server that answers again, or of the source of a suspended Release (ms). */

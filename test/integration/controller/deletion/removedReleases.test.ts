@@ -117,3 +117,14 @@ test('A Release keeps its claim again when its removal is reverted', LONG_ONLY, 
   await releases.until(({ status }) => status?.awaited?.includes(before.uid ?? '') === true, 'new');
   expect(await claim()).toEqual(before);
 });
+
+test('A deleted Release leaves no claim to a child that is deleted with it', LONG_ONLY, async () => {
+  await install({ old: [DB], new: [] });
+  // The child never applies the claim, since it also wants an object of `new`.
+  await commit({ old: [child('db', [child('heir', [DATA, filler('new')])])], new: [] });
+  await releases.untilPruneWaits('handed over to the Release heir', 'db');
+
+  await commit({ old: [], new: [] });
+
+  await expect.poll(() => releases.find('persistentvolumeclaims/data')).toBeUndefined();
+});
