@@ -1,5 +1,6 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { isMap, mapTexts } from '../objects/value.ts';
+import { PRUNE_WITH_GRACE } from '../objects/advisedGrace.ts';
 import { APPLICATIONS, argoContent, partName, partsOf } from './argoSource.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
@@ -85,7 +86,7 @@ export function importSource(from: Foreign, around: Surroundings, part: number):
           ? marksIn(policy.at('managedNamespaceMetadata'))
           : undefined,
         prune: {
-          orphaned: (automated.flag('prune') === true && !keeps('Prune')) || undefined,
+          ...(automated.flag('prune') === true && !keeps('Prune') && PRUNE_WITH_GRACE),
           after: options.has('PruneLast=true') ? 'Healthy' : undefined,
         },
         ignoreFields: spec.list('ignoreDifferences').flatMap(ignoredIn),

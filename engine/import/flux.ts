@@ -2,6 +2,7 @@ import { UPDATE_POLICY } from '../../api/annotations.ts';
 import { parseDuration } from '../../api/duration.ts';
 import { groupOf } from '../../api/object.ts';
 import { defined } from '../objects/value.ts';
+import { PRUNE_WITH_GRACE } from '../objects/advisedGrace.ts';
 import { Fields, type Finding } from './fields.ts';
 import { type FluxSource, fluxSourceOf } from './fluxSource.ts';
 import {
@@ -67,7 +68,7 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
       ...healthOf(spec),
       syncPolicy: {
         ...common.syncPolicy,
-        prune: { orphaned: prunes || undefined },
+        prune: prunes ? PRUNE_WITH_GRACE : undefined,
         ignoreFields: ignoredIn(spec),
         deletionPolicy:
           deletion === 'Orphan' || (deletion === 'MirrorPrune' && !prunes) ? 'Orphan' : undefined,

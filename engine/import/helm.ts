@@ -1,4 +1,5 @@
 import { isMap } from '../objects/value.ts';
+import { PRUNE_WITH_GRACE } from '../objects/advisedGrace.ts';
 import { assignment } from '../chart/assignments.ts';
 import type { HelmRecord, Recorded } from '../chart/helmRecord.ts';
 import { CIPHERTEXT } from '../source/encrypted.ts';
@@ -46,7 +47,7 @@ export function importHelm(installed: InstalledChart): Imported {
       source: chartSource(url, chart, version),
       content: { helm },
       healthAssessment: {},
-      syncPolicy: { prune: { orphaned: true } },
+      syncPolicy: { prune: PRUNE_WITH_GRACE },
     },
   );
   const get = ['helm', 'get', 'values', name, '-n', namespace, '-o', 'yaml'];

@@ -2,7 +2,9 @@ import { ALLOW_EMPTY } from '../../../api/annotations.ts';
 import { API_VERSION } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
+import type { ReleaseSet } from '../../../api/set.ts';
 import { isMap } from '../../objects/value.ts';
+import { ADVISED_GRACE } from '../../objects/advisedGrace.ts';
 import { importSource, whole, WITHOUT_FINALIZERS } from '../argo.ts';
 import { APPLICATIONS, partName, partsOf } from '../argoSource.ts';
 import { Fields, type Finding } from '../fields.ts';
@@ -94,11 +96,12 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
         annotations: { [ALLOW_EMPTY]: 'true' },
       }),
     };
+    const release = settings.prune === undefined ? imported.release : withGrace(imported.release);
     const set = {
       apiVersion: API_VERSION,
       kind: 'ReleaseSet',
       metadata,
-      spec: { ...specOf(made, templateOf(imported.release, application, dialect), dialect), ...settings },
+      spec: { ...specOf(made, templateOf(release, application, dialect), dialect), ...settings },
     };
     findings.push({
       field: 'metadata.namespace',
@@ -131,7 +134,14 @@ const inTemplate = (finding: Finding): Finding => ({
   field: finding.field.replace(/^(?=spec|metadata)/, 'spec.template.'),
 });
 
-function settingsOf(spec: Fields): object {
+/** A set has no grace of its own: it waits for that of the Release that it deletes. */
+function withGrace(release: Release): Release {
+  const { syncPolicy } = release.spec;
+  const prune = { ...syncPolicy?.prune, grace: ADVISED_GRACE };
+  return { ...release, spec: { ...release.spec, syncPolicy: { ...syncPolicy, prune } } };
+}
+
+function settingsOf(spec: Fields): Pick<ReleaseSet['spec'], 'prune'> {
   const policy = spec.at('syncPolicy').text('applicationsSync') ?? 'sync';
   if (policy === 'create-only' || policy === 'create-delete')
     spec.report('differs', 'syncPolicy.applicationsSync', 'a set always updates its Releases');

@@ -140,6 +140,33 @@ test.each([
   expect(JSON.stringify(ofHelm(config, manifest).release).includes('canary')).toBe(isPrinted);
 });
 
+const PRUNES = { orphaned: true, grace: '24h' };
+const synced = (policy: string) => application(`source: {${GIT}}, syncPolicy: {${policy}}`);
+
+test.each([
+  ['an Application that prunes', synced('automated: {prune: true}'), PRUNES],
+  [
+    'an Application that prunes last',
+    synced('automated: {prune: true}, syncOptions: [PruneLast=true]'),
+    { ...PRUNES, after: 'Healthy' },
+  ],
+  ['an Application that does not prune', synced('automated: {}'), undefined],
+  [
+    'an Application with Prune=false',
+    synced('automated: {prune: true}, syncOptions: [Prune=false]'),
+    undefined,
+  ],
+  ['a Kustomization that prunes', flux('Kustomization', 'prune: true'), PRUNES],
+  ['a Kustomization that does not prune', flux('Kustomization', 'prune: false'), undefined],
+  ['a HelmRelease', flux('HelmRelease', 'interval: 5m'), PRUNES],
+])('A Release gets a grace if it prunes: %s', (_, text, prune) => {
+  expect(imported(text).map(({ release }) => release?.spec.syncPolicy?.prune)).toEqual([prune]);
+});
+
+test('The Release for a Helm release prunes with a grace', () => {
+  expect(ofHelm({}, '').release?.spec.syncPolicy?.prune).toEqual(PRUNES);
+});
+
 function ofHelm(config: object, manifest: string, status = 'deployed') {
   const recorded = { chart: { metadata: { name: 'shop', version: '1.0.0' } }, config, manifest };
   return importHelm({

@@ -47,6 +47,20 @@ const template = (name: string, source: string) => `
       destination: {server: "{{server}}", namespace: shop}
       source: {repoURL: "https://git.example/a", ${source}}`;
 
+test.each([
+  ['only the set prunes', 'sync', false, { grace: '24h' }],
+  ['only its Releases prune', 'create-update', true, { orphaned: true, grace: '24h' }],
+  ['both prune', 'sync', true, { orphaned: true, grace: '24h' }],
+  ['nothing prunes', 'create-update', false, undefined],
+])('The template has a grace if the set or its Releases prune: %s', async (_, policy, prunes, prune) => {
+  const releases = await releasesOf(`
+  generators: [{clusters: {}}]
+  syncPolicy: {applicationsSync: ${policy}}
+${template('shop-{{name}}', 'path: app')}
+      syncPolicy: {automated: {prune: ${prunes}}}`);
+  expect(releases.map(({ spec }) => spec.syncPolicy?.prune)).toEqual([prune, prune]);
+});
+
 test('A merge becomes overrides, and unquoted values of Helm get their type', async () => {
   const values = `helm: {values: "a: {{metadata.annotations.replicas}}\\nb: '{{metadata.annotations.replicas}}'\\nc: '{{metadata.labels.none}}'\\nd: '{{ .Release.Name }} <<'"}`;
   const releases = await releasesOf(`
