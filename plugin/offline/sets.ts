@@ -17,12 +17,15 @@ export async function releasesOfSets(objects: readonly KubeObject[], namespace: 
   return (await Promise.all(sets.map((set) => expandOffline(set, clusters)))).flat();
 }
 
-/** Why a valid set cannot be expanded. One whose generators need a server, or Clusters that the files lack, is not tried. */
-export async function expansionProblems(
+/**
+ * The Releases of a valid set, or why it cannot be expanded. A set whose generators need a server, or Clusters that the files lack, is
+ * not tried.
+ */
+export async function tryExpansion(
   object: KubeObject,
   others: readonly KubeObject[],
   namespace: string,
-): Promise<string[]> {
+): Promise<{ releases: Release[]; problems: readonly string[] }> {
   const { sets, clusters } = await setsAmong(
     [object, ...others.filter(({ kind }) => kind === 'Cluster')],
     namespace,
@@ -31,12 +34,11 @@ export async function expansionProblems(
   const isAtHand = set?.spec.generators.every(
     (one) => one.list !== undefined || (one.clusters !== undefined && clusters.length > 0),
   );
-  if (set === undefined || isAtHand !== true) return [];
+  if (set === undefined || isAtHand !== true) return { releases: [], problems: [] };
   try {
-    await expandOffline(set, clusters);
-    return [];
+    return { releases: await expandOffline(set, clusters), problems: [] };
   } catch (error) {
     if (!(error instanceof CliProblem)) throw error;
-    return [...error.why];
+    return { releases: [], problems: error.why };
   }
 }

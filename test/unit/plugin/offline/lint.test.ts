@@ -93,3 +93,90 @@ it.each([
   const metadata = { name: 'a', annotations: { 'convoy.kumodo.io/hook': 'preSync' } };
   expect(await messages(JSON.stringify({ apiVersion, kind, metadata }))).toEqual(expected);
 });
+
+describe('lint warns of storage that is pruned without a grace or a confirmation', () => {
+  const claim = (name: string) => `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}}}`;
+  const PRUNES = 'syncPolicy: {prune: {orphaned: true}}';
+  const GIT = 'source: {git: {url: "https://git.example/a", branch: main}}';
+  const inGit = (name: string, path: string) =>
+    file(
+      `${RELEASE.replace('shop', name)}spec: {${GIT}, content: {path: ${path}}, ${PRUNES}}`,
+      `${name}.yaml`,
+    );
+  const set = (spec: string) =>
+    file(`
+apiVersion: core.convoy.kumodo.io/v1alpha1
+kind: ReleaseSet
+metadata: {name: shops}
+spec:
+  generators: [{as: item, list: [{name: a}, {name: b}]}]
+  prune: {orphaned: true}
+  template:
+    metadata: {name: << item.name >>}
+    spec: {${spec}}`);
+
+  it.each([
+    [
+      'in an inline source',
+      [file(`${RELEASE}spec: {${PRUNES}, source: {inline: '${claim('data')}'}}`)],
+      [/^Release shop: .* delete PersistentVolumeClaim data in apps with/],
+    ],
+    [
+      'not in files beside an inline source',
+      [
+        file(
+          `${RELEASE}spec: {${PRUNES}, source: {inline: '{apiVersion: v1, kind: Secret, metadata: {name: a}}'}}`,
+        ),
+        file(claim('data')),
+      ],
+      [],
+    ],
+    ['not without a Release', [file(claim('data'))], []],
+    [
+      'in any file beside one Release',
+      [inGit('shop', 'deploy'), file(claim('data'), 'stdin')],
+      [/^Release shop: .* delete PersistentVolumeClaim data in apps with/],
+    ],
+    [
+      'in the folder of each Release',
+      [
+        inGit('db', './apps/db/'),
+        inGit('web', 'apps/web'),
+        file(claim('data'), 'repo/apps/db/a.yaml'),
+        file(claim('other'), 'repo/apps/db2/a.yaml'),
+      ],
+      [/^Release db: .* delete PersistentVolumeClaim data in apps with/],
+    ],
+    [
+      'in a Namespace that gets the claims without one',
+      [
+        file(`${RELEASE}spec: {${GIT}, targetNamespace: db, ${PRUNES}}`),
+        file(`${claim('data')}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: db}}`),
+      ],
+      [/delete PersistentVolumeClaim data in db, Namespace db with/],
+    ],
+    [
+      'once for all Releases of a set',
+      [set(`source: {inline: '${claim('<< item.name >>')}'}`)],
+      [
+        /ReleaseSet shops: .* PersistentVolumeClaim a in apps, PersistentVolumeClaim b in apps .* set spec\.template\.spec\.syncPolicy\.prune\.grace: 24h/,
+      ],
+    ],
+    [
+      'in the files of a set',
+      [set(`${GIT}, content: {path: << item.name >>}`), file(claim('data'), 'b/a.yaml')],
+      [/ReleaseSet shops: .* delete PersistentVolumeClaim data in apps with/],
+    ],
+    [
+      'not if the template has a grace',
+      [set(`syncPolicy: {prune: {grace: 24h}}, source: {inline: '${claim('<< item.name >>')}'}`)],
+      [],
+    ],
+  ])('%s', async (_, files, expected) => {
+    const { findings } = await lint(files, 'apps');
+    expect(findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+    expect(findings.map(({ object = '', message }) => `${object.replace(/^\S+\//, '')}: ${message}`)).toEqual(
+      expected.map((pattern): unknown => expect.stringMatching(pattern)),
+    );
+  });
+});
