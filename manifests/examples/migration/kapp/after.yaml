@@ -5,7 +5,7 @@ spec:
   healthAssessment: {}
   syncPolicy:
     defaultStrategy: waitForHealthy
-    prune: { orphaned: true }
+    prune: { orphaned: true, grace: 24h }
   mutations:
     - type: mergePatch # the label that kapp has added to the selector, which cannot change
       target: { group: apps }
