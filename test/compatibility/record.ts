@@ -11,7 +11,16 @@ import { ensurePrograms } from '../../tools/programs/go.ts';
 import { crdFields } from './crdFields.ts';
 import { type Format, namespaceOf, recordingPath } from './formats.ts';
 import { interfaceOf, jsonFields } from './interface.ts';
-import { COMMANDS, createFleet, playChart, playChartStates, playReleases, playSet } from './scenario.ts';
+import {
+  COMMANDS,
+  createFleet,
+  playChart,
+  playChartStates,
+  playReleases,
+  playSet,
+  playSetWithFleet,
+  playWaiting,
+} from './scenario.ts';
 import { readStored } from './stored.ts';
 
 // node test/compatibility/record.ts FORMAT CHECKOUT
@@ -67,6 +76,7 @@ async function play(cluster: ControlPlane): Promise<void> {
   await playChart(releases);
   await releases.untilGone('jobs', 'seed');
   if (format >= 4) await Promise.all([playChartStates(releases), playSet(api, releases)]);
+  if (format >= 5) await Promise.all([playWaiting(releases), playSetWithFleet(api, releases)]);
   await createFleet(api, releases);
   const rollout = (
     version: string,

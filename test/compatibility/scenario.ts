@@ -3,7 +3,7 @@ import type { ReleaseSpec } from '../../api/release.ts';
 import type { ApiAccess } from '../controlplane/apiAccess.ts';
 import { tarGzOf } from '../support/archive.ts';
 import { releasesPath } from '../support/releases.ts';
-import { configMapIn, deploymentIn, sourceOf } from '../support/wavedObjects.ts';
+import { claimOf, configMapIn, deploymentIn, sourceOf } from '../support/wavedObjects.ts';
 import type { Releases } from '../integration/controller/fixture.ts';
 
 /** What the scenario needs of a cluster with a controller. */
@@ -186,6 +186,40 @@ export async function playSet(api: ApiAccess, stage: Stage): Promise<void> {
     },
   });
   for (const team of ['red', 'blue']) await stage.ready('Applied', `team-${team}`);
+}
+
+/** A set whose Fleet has completed a rollout, so that it has a record. */
+export async function playSetWithFleet(api: ApiAccess, stage: Stage): Promise<void> {
+  const name = 'region-<< region.name >>';
+  const sets = `/apis/${API_VERSION}/namespaces/${stage.namespace}/releasesets`;
+  await api.must('POST', sets, {
+    ...{ apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'regions' } },
+    spec: {
+      generators: [{ as: 'region', list: [{ name: 'east' }, { name: 'west' }] }],
+      template: {
+        metadata: { name, labels: { 'convoy.kumodo.io/account': '<< region.name >>' } },
+        spec: { source: { inline: sourceOf(configMapIn({ wave: 0 }, name)) }, healthAssessment: {} },
+      },
+      fleet: { ownAccounts: ['east'], canary: { soak: '1s' }, waves: [{ soak: '1s' }] },
+    },
+  });
+  await api.waitForNamed(sets, 'regions', (set) => JSON.stringify(set).includes('"ReleasesReady"'));
+}
+
+/** A Release with a claim that waits for a confirmation, and a Secret that waits for a workload. */
+export async function playWaiting(stage: Stage): Promise<void> {
+  const name = 'waiting';
+  const reader = sourceOf(deploymentIn({ wave: 0 }, name)).replace(
+    '"image":',
+    '"envFrom":[{"secretRef":{"name":"login"}}],"image":',
+  );
+  const login = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'login' } };
+  const syncPolicy = { prune: { orphaned: true, confirm: ['PersistentVolumeClaim'] } };
+  const inline = `${reader}\n---\n${sourceOf(login, claimOf('data'))}`;
+  await stage.create({ source: { inline }, syncPolicy }, { name });
+  await stage.ready('Applied', name);
+  await stage.inline(reader, name);
+  await stage.until(({ status }) => status?.unpruned?.count === 2, name);
 }
 
 export const ACCOUNTS = ['own', 'a', 'b'] as const;

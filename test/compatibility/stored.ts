@@ -16,7 +16,7 @@ const COLLECTIONS: Readonly<Record<string, readonly string[]>> = {
     'fleetwaves',
     'fleetactions',
   ],
-  v1: ['configmaps', 'secrets'],
+  v1: ['configmaps', 'secrets', 'persistentvolumeclaims'],
   'apps/v1': ['deployments'],
   'batch/v1': ['jobs'],
 };

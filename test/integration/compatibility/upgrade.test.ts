@@ -18,201 +18,227 @@ const cluster = useAuditedCluster();
 const convoy = useConvoy(cluster);
 
 // The tests of a format continue each other, as the days after an upgrade do.
-describe.each<Format>(sized({ short: [4], long: [1, 2, 3] }))('After an upgrade from format %i', (format) => {
-  const namespace = namespaceOf(format);
-  const releases = new Releases(cluster, () => namespace);
-  const stored = recordedLines(format, 'objects.jsonl').map((line) => JSON.parse(line) as Stored);
-  const recorded = (kind: string) =>
-    stored.map(({ object }) => object).filter((object) => object['kind'] === kind);
-  const list = async (api: string, plural: string) =>
-    (await cluster.api.must('GET', `${api}/namespaces/${namespace}/${plural}`))['items'] as ApiObject[];
-  const own = `/apis/${API_VERSION}`;
-  const workloads = async () => ({
-    pods: (await list('/api/v1', 'pods')).map(({ metadata }) => metadata.uid),
-    deployments: (await list('/apis/apps/v1', 'deployments')).map(({ metadata, spec }) => [
-      metadata.uid,
-      spec,
-    ]),
-    jobs: (await list('/apis/batch/v1', 'jobs')).map(({ metadata }) => metadata.uid),
-    data: (await list('/api/v1', 'configmaps')).map(({ metadata, data }) => [metadata.uid, data]),
-  });
-  const image = async () =>
-    await cluster.kubectl(
-      'get',
-      'deployment/shop',
-      '-n',
-      namespace,
-      '-o',
-      'jsonpath={..containers[0].image}',
-    );
-  let before: Awaited<ReturnType<typeof workloads>>;
-  let controller: ControllerProcess;
+describe.each<Format>(sized({ short: [5], long: [1, 2, 3, 4] }))(
+  'After an upgrade from format %i',
+  (format) => {
+    const namespace = namespaceOf(format);
+    const releases = new Releases(cluster, () => namespace);
+    const stored = recordedLines(format, 'objects.jsonl').map((line) => JSON.parse(line) as Stored);
+    const recorded = (kind: string) =>
+      stored.map(({ object }) => object).filter((object) => object['kind'] === kind);
+    const list = async (api: string, plural: string) =>
+      (await cluster.api.must('GET', `${api}/namespaces/${namespace}/${plural}`))['items'] as ApiObject[];
+    const own = `/apis/${API_VERSION}`;
+    const workloads = async () => ({
+      pods: (await list('/api/v1', 'pods')).map(({ metadata }) => metadata.uid),
+      deployments: (await list('/apis/apps/v1', 'deployments')).map(({ metadata, spec }) => [
+        metadata.uid,
+        spec,
+      ]),
+      jobs: (await list('/apis/batch/v1', 'jobs')).map(({ metadata }) => metadata.uid),
+      data: (await list('/api/v1', 'configmaps')).map(({ metadata, data }) => [metadata.uid, data]),
+    });
+    const image = async () =>
+      await cluster.kubectl(
+        'get',
+        'deployment/shop',
+        '-n',
+        namespace,
+        '-o',
+        'jsonpath={..containers[0].image}',
+      );
+    let before: Awaited<ReturnType<typeof workloads>>;
+    let controller: ControllerProcess;
 
-  beforeAll(async () => {
-    await cluster.api.must('POST', '/api/v1/namespaces', { metadata: { name: namespace } });
-    await cluster.api.waitForNamed(`/api/v1/namespaces/${namespace}/serviceaccounts`, 'default', () => true);
-    // The recorded answers were given during a probation, so it must not have ended on the day of the test.
-    for (const { status: { probation, rollout } = {} } of recorded('Release') as unknown as Release[]) {
-      if (probation === undefined) continue;
-      probation.until = new Date(Date.now() + 3_600_000).toISOString();
-      // The controller derives the end from this time.
-      if (rollout?.renderRef === probation.renderRef) rollout.startedAt = new Date().toISOString();
-    }
-    await writeStored(cluster, stored);
-    for (const { metadata } of recorded('Deployment')) {
-      const query = `labelSelector=app%3D${metadata.name}`;
-      await cluster.api.waitFor(`/api/v1/namespaces/${namespace}/pods`, () => true, { query });
-      if (metadata.name !== 'database')
-        await cluster.kubectl('rollout', 'status', '-n', namespace, `deployment/${metadata.name}`);
-    }
-    before = await workloads();
-    controller = await ControllerProcess.start(cluster.kubeconfigPath, ['--act-as-controller']);
-    outlives.set(controller.pid, 'test');
-  });
-  afterAll(() => controller.stop());
-
-  test('each Release keeps its state, its render and its history; no pod restarts, and no hook or Job runs', async () => {
-    for (const old of recorded('Release') as unknown as Release[]) {
-      const { name } = old.metadata;
-      await releases.until(({ status }) => status?.lease !== undefined, name);
-      const now = await releases.ready(condition(old, 'Ready')?.reason ?? '', name);
-      const kept = ({ status = {} }: Release) => {
-        const { lastAttempted, lastSuccessful, lastHealthy, history, hooks, pin, rollout, sync, inventory } =
-          status;
-        const waves = status.waves?.map(({ number, startedAt }) => [number, startedAt]);
-        const records = { lastSuccessful, lastHealthy, history, hooks, pin, inventory, waves };
-        return {
-          ...records,
-          name,
-          render: lastAttempted?.renderRef,
-          rollout: rollout?.state,
-          sync: sync?.recent,
-        };
-      };
-      expect(kept(now)).toEqual(kept(old));
-    }
-    expect(await workloads()).toEqual(before);
-    expect(await controller.metrics()).not.toMatch(/^convoy_(?:unexpected_errors|hooks)_total/m);
-  });
-
-  if (format > 1) {
-    test('each command has its exit code, and all its JSON fields', async () => {
-      for (const line of recordedLines(format, 'answers.jsonl')) {
-        const { command, code, fields } = JSON.parse(line) as {
-          command: string;
-          code: number;
-          fields: string[];
-        };
-        const where = /^(?:version|health) /.test(command) ? [] : ['-n', namespace];
-        const answer = await convoy([...command.split(' '), '-o', 'json', ...where]);
-        const printed = new Set(jsonFields(JSON.parse(answer.stdout)));
-        const missing = fields.filter((field) => !printed.has(field));
-        expect({ command, code: answer.code, missing }).toEqual({ command, code, missing: [] });
+    beforeAll(async () => {
+      await cluster.api.must('POST', '/api/v1/namespaces', { metadata: { name: namespace } });
+      await cluster.api.waitForNamed(
+        `/api/v1/namespaces/${namespace}/serviceaccounts`,
+        'default',
+        () => true,
+      );
+      // The recorded answers were given during a probation, so it must not have ended on the day of the test.
+      for (const { status: { probation, rollout } = {} } of recorded('Release') as unknown as Release[]) {
+        if (probation === undefined) continue;
+        probation.until = new Date(Date.now() + 3_600_000).toISOString();
+        // The controller derives the end from this time.
+        if (rollout?.renderRef === probation.renderRef) rollout.startedAt = new Date().toISOString();
       }
+      await writeStored(cluster, stored);
+      for (const { metadata } of recorded('Deployment')) {
+        const query = `labelSelector=app%3D${metadata.name}`;
+        await cluster.api.waitFor(`/api/v1/namespaces/${namespace}/pods`, () => true, { query });
+        if (metadata.name !== 'database')
+          await cluster.kubectl('rollout', 'status', '-n', namespace, `deployment/${metadata.name}`);
+      }
+      before = await workloads();
+      controller = await ControllerProcess.start(cluster.kubeconfigPath, ['--act-as-controller']);
+      outlives.set(controller.pid, 'test');
+    });
+    afterAll(() => controller.stop());
+
+    test('each Release keeps its state, its render and its history; no pod restarts, and no hook or Job runs', async () => {
+      for (const old of recorded('Release') as unknown as Release[]) {
+        const { name } = old.metadata;
+        await releases.until(({ status }) => status?.lease !== undefined, name);
+        const now = await releases.ready(condition(old, 'Ready')?.reason ?? '', name);
+        const kept = ({ status = {} }: Release) => {
+          const {
+            lastAttempted,
+            lastSuccessful,
+            lastHealthy,
+            history,
+            hooks,
+            pin,
+            rollout,
+            sync,
+            inventory,
+          } = status;
+          const waves = status.waves?.map(({ number, startedAt }) => [number, startedAt]);
+          const records = { lastSuccessful, lastHealthy, history, hooks, pin, inventory, waves };
+          return {
+            ...records,
+            name,
+            render: lastAttempted?.renderRef,
+            rollout: rollout?.state,
+            sync: sync?.recent,
+          };
+        };
+        expect(kept(now)).toEqual(kept(old));
+      }
+      expect(await workloads()).toEqual(before);
+      expect(await controller.metrics()).not.toMatch(/^convoy_(?:unexpected_errors|hooks)_total/m);
     });
 
-    test('a paused fleet rollout stays paused with its records, and can be completed', async () => {
-      const versions = () =>
-        Promise.all(
-          ACCOUNTS.map(async (name) => (await releases.get(name)).spec.content?.variables?.['version']),
-        );
-      const records = (rollouts: ApiObject[]) =>
-        (rollouts as unknown as FleetRollout[]).map(({ spec, status }) => [
-          spec,
-          status?.state,
-          status?.pause,
-        ]);
-      await cluster.api.waitFor(
-        `${own}/namespaces/${namespace}/fleets`,
-        ({ status }) => 'lease' in (status as object),
-      );
-      expect(records(await list(own, 'fleetrollouts'))).toEqual(records(recorded('FleetRollout')));
-      expect(await list(own, 'fleetactions')).toMatchObject(recorded('FleetAction'));
-      expect(await versions()).toEqual(['1.1.0', '1.0.0', '1.0.0']);
-
-      const fleet = (...words: string[]) => convoy(['fleet', ...words, '-n', namespace]);
-      expect(await fleet('resume', 'kura', '--reason', 'fixed')).toMatchObject({ code: 0 });
-      expect(await fleet('expedite', 'kura', '--skip-canary', '--reason', 'fixed')).toMatchObject({
-        code: 0,
+    if (format > 1) {
+      test('each command has its exit code, and all its JSON fields', async () => {
+        for (const line of recordedLines(format, 'answers.jsonl')) {
+          const { command, code, fields } = JSON.parse(line) as {
+            command: string;
+            code: number;
+            fields: string[];
+          };
+          const where = /^(?:version|health) /.test(command) ? [] : ['-n', namespace];
+          const answer = await convoy([...command.split(' '), '-o', 'json', ...where]);
+          const printed = new Set(jsonFields(JSON.parse(answer.stdout)));
+          const missing = fields.filter((field) => !printed.has(field));
+          expect({ command, code: answer.code, missing }).toEqual({ command, code, missing: [] });
+        }
       });
-      expect(await fleet('gate', 'kura', '--version', '1.1.0')).toMatchObject({ code: 0 });
-      expect(await versions()).toEqual(['1.1.0', '1.1.0', '1.1.0']);
-    });
-  }
 
-  if (format >= 4)
-    test('a chart keeps its random values after a comment in its values, and takes a rotated password', async () => {
-      const secret = async () => (await releases.find('secrets/stored'))?.['data'] as object;
-      const [first, { jobs }, { status: old }] = [
-        await secret(),
-        await workloads(),
-        await releases.get('stored'),
-      ];
-      await releases.patchConfigMap('source-values', { data: { 'values.yaml': 'a: 1\nb: 2\n' } });
-      const data = { password: btoa('rotated') };
-      await cluster.api.must('PATCH', `/api/v1/namespaces/${namespace}/secrets/stored`, { data });
-      await releases.until(
-        ({ status }) => status?.lastSuccessful?.renderRef !== old?.lastSuccessful?.renderRef,
-        'stored',
+      test('a paused fleet rollout stays paused with its records, and can be completed', async () => {
+        const versions = () =>
+          Promise.all(
+            ACCOUNTS.map(async (name) => (await releases.get(name)).spec.content?.variables?.['version']),
+          );
+        const records = (rollouts: ApiObject[]) =>
+          (rollouts as unknown as FleetRollout[]).map(({ spec, status }) => [
+            spec,
+            status?.state,
+            status?.pause,
+          ]);
+        await cluster.api.waitFor(
+          `${own}/namespaces/${namespace}/fleets`,
+          ({ status }) => 'lease' in (status as object),
+        );
+        expect(records(await list(own, 'fleetrollouts'))).toEqual(records(recorded('FleetRollout')));
+        expect(await list(own, 'fleetactions')).toMatchObject(recorded('FleetAction'));
+        expect(await versions()).toEqual(['1.1.0', '1.0.0', '1.0.0']);
+
+        const fleet = (...words: string[]) => convoy(['fleet', ...words, '-n', namespace]);
+        expect(await fleet('resume', 'kura', '--reason', 'fixed')).toMatchObject({ code: 0 });
+        expect(await fleet('expedite', 'kura', '--skip-canary', '--reason', 'fixed')).toMatchObject({
+          code: 0,
+        });
+        expect(await fleet('gate', 'kura', '--version', '1.1.0')).toMatchObject({ code: 0 });
+        expect(await versions()).toEqual(['1.1.0', '1.1.0', '1.1.0']);
+      });
+    }
+
+    if (format >= 4)
+      test('a chart keeps its random values after a comment in its values, and takes a rotated password', async () => {
+        const secret = async () => (await releases.find('secrets/stored'))?.['data'] as object;
+        const [first, { jobs }, { status: old }] = [
+          await secret(),
+          await workloads(),
+          await releases.get('stored'),
+        ];
+        await releases.patchConfigMap('source-values', { data: { 'values.yaml': 'a: 1\nb: 2\n' } });
+        const data = { password: btoa('rotated') };
+        await cluster.api.must('PATCH', `/api/v1/namespaces/${namespace}/secrets/stored`, { data });
+        await releases.until(
+          ({ status }) => status?.lastSuccessful?.renderRef !== old?.lastSuccessful?.renderRef,
+          'stored',
+        );
+        await releases.sync('again', 'stored');
+        expect([await secret(), (await workloads()).jobs]).toEqual([{ ...first, ...data }, jobs]);
+      });
+
+    if (format >= 5)
+      test('objects still wait for their prune, and a confirmation ends that', async () => {
+        const waits = async () =>
+          (await releases.get('waiting')).status?.unpruned?.objects.map((one) => one.for);
+        expect(await waits()).toEqual(['Confirmation', 'Workload']);
+        expect(await convoy(['release', 'prune', 'waiting', '-n', namespace])).toMatchObject({ code: 0 });
+        expect(await waits()).toEqual(['Workload']);
+        expect(await releases.find('persistentvolumeclaims/data')).toBeUndefined();
+      });
+
+    test('a sync that waited at a gate continues without another request', async () => {
+      const healed = { metadata: { annotations: { 'convoy.kumodo.io/test-fail': null } } };
+      const pods = `/api/v1/namespaces/${namespace}/pods`;
+      const pod = await cluster.api.waitFor(pods, () => true, { query: 'labelSelector=app%3Ddatabase' });
+      await cluster.api.must('PATCH', `${pods}/${pod.metadata.name}`, healed);
+      const release = await releases.ready('Applied', 'gated');
+      expect(resultOfSync(release, 'first')).toBe('Applied');
+      expect(release.status).not.toHaveProperty('attempt');
+    });
+
+    test('a bad version is rolled back to the stored render', async () => {
+      await releases.patch(
+        { spec: { source: { inline: shop('3', 'crash') }, healthAssessment: { deadline: '1s' } } },
+        'shop',
       );
-      await releases.sync('again', 'stored');
-      expect([await secret(), (await workloads()).jobs]).toEqual([{ ...first, ...data }, jobs]);
+      await releases.ready('RolledBack', 'shop');
+      expect(await image()).toBe('registry.example/shop:2');
+      expect(await releases.dataOf('shop-2')).toEqual({ version: '2', empty: '' });
     });
 
-  test('a sync that waited at a gate continues without another request', async () => {
-    const healed = { metadata: { annotations: { 'convoy.kumodo.io/test-fail': null } } };
-    const pods = `/api/v1/namespaces/${namespace}/pods`;
-    const pod = await cluster.api.waitFor(pods, () => true, { query: 'labelSelector=app%3Ddatabase' });
-    await cluster.api.must('PATCH', `${pods}/${pod.metadata.name}`, healed);
-    const release = await releases.ready('Applied', 'gated');
-    expect(resultOfSync(release, 'first')).toBe('Applied');
-    expect(release.status).not.toHaveProperty('attempt');
-  });
+    test('a stored render can be pinned, and a pin can be removed', async () => {
+      await releases.patch({ spec: { healthAssessment: { deadline: '1h' } } }, 'shop');
+      expect(
+        await convoy(['release', 'pin', 'shop', '--to', '1', '--reason', 'INC-1', '-n', namespace]),
+      ).toMatchObject({ code: 0 });
+      await releases.ready('Pinned', 'shop');
+      expect(await image()).toBe('registry.example/shop:1');
 
-  test('a bad version is rolled back to the stored render', async () => {
-    await releases.patch(
-      { spec: { source: { inline: shop('3', 'crash') }, healthAssessment: { deadline: '1s' } } },
-      'shop',
-    );
-    await releases.ready('RolledBack', 'shop');
-    expect(await image()).toBe('registry.example/shop:2');
-    expect(await releases.dataOf('shop-2')).toEqual({ version: '2', empty: '' });
-  });
+      await releases.patch({ spec: { pin: null } }, 'pinned');
+      expect((await releases.ready('Applied', 'pinned')).status).not.toHaveProperty('pin');
+      expect(await releases.dataOf('pinned')).toEqual({ wave: '2' });
+    });
 
-  test('a stored render can be pinned, and a pin can be removed', async () => {
-    await releases.patch({ spec: { healthAssessment: { deadline: '1h' } } }, 'shop');
-    expect(
-      await convoy(['release', 'pin', 'shop', '--to', '1', '--reason', 'INC-1', '-n', namespace]),
-    ).toMatchObject({ code: 0 });
-    await releases.ready('Pinned', 'shop');
-    expect(await image()).toBe('registry.example/shop:1');
-
-    await releases.patch({ spec: { pin: null } }, 'pinned');
-    expect((await releases.ready('Applied', 'pinned')).status).not.toHaveProperty('pin');
-    expect(await releases.dataOf('pinned')).toEqual({ wave: '2' });
-  });
-
-  test('a deletion removes the objects, the inventories and the stored renders', async () => {
-    await cluster.kubectl(
-      'delete',
-      'releasesets,fleets,releases,clusters.core.convoy.kumodo.io',
-      '--all',
-      '-n',
-      namespace,
-    );
-    const left = await cluster.kubectl(
-      'get',
-      'deployments,configmaps,secrets,releaseinventories',
-      '-n',
-      namespace,
-      '-o',
-      'name',
-    );
-    expect(
-      left
-        .trim()
-        .split('\n')
-        .filter((name) => !name.startsWith('configmap/source')),
-    ).toEqual(['configmap/kube-root-ca.crt']);
-  });
-});
+    test('a deletion removes the objects, the inventories and the stored renders', async () => {
+      await cluster.kubectl(
+        'delete',
+        'releasesets,fleets,releases,clusters.core.convoy.kumodo.io',
+        '--all',
+        '-n',
+        namespace,
+      );
+      const left = await cluster.kubectl(
+        'get',
+        'deployments,configmaps,secrets,releaseinventories',
+        '-n',
+        namespace,
+        '-o',
+        'name',
+      );
+      expect(
+        left
+          .trim()
+          .split('\n')
+          .filter((name) => !name.startsWith('configmap/source')),
+      ).toEqual(['configmap/kube-root-ca.crt']);
+    });
+  },
+);
