@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
+import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Cluster } from '../controlplane/cluster.ts';
@@ -10,11 +11,12 @@ import { GitServer } from '../sources/gitServer.ts';
 import { Repository } from '../sources/repository.ts';
 import { releasesPath } from '../support/releases.ts';
 import type { Commit } from './histories.ts';
-import { COLLECTIONS, filesOf, releaseOf, type Site, thingsOf, type Tree } from './repository.ts';
+import { COLLECTIONS, filesOf, rootsOf, SET, type Site, thingsOf, type Tree } from './repository.ts';
+import { type Live, mayStay, Truths } from './truths.ts';
 
 /**
- * Plays a history, and judges it by Git alone: what is in Git keeps its UID, and in the end the cluster has what Git has. No history
- * lasts as long as the time limit of a prune, so the first rule holds for all kinds.
+ * Plays a history, and judges it by Git alone: nothing is lost (truths.ts), and in the end the cluster has what Git has. No history
+ * lasts as long as the time limit of a prune, so what is in Git keeps its UID whatever its kind.
  * @returns the faults; none if there are none
  */
 export async function faultsIn(cluster: Cluster, history: readonly Commit[]): Promise<string[]> {
@@ -45,11 +47,15 @@ export async function faultsIn(cluster: Cluster, history: readonly Commit[]): Pr
 
 function textOf({ what, tree, hold, isHasty }: Commit): string {
   const folders = tree.folders.map(
-    ({ name, parent, isGated, hasTypo }) =>
-      `${parent ?? ''}${isGated ? '|' : '/'}${name}${hasTypo ? '(typo)' : ''}`,
+    ({ name, parent, isGated, hasTypo, isChart }) =>
+      `${parent ?? ''}${isGated ? '|' : '/'}${name}${isChart ? '(chart)' : ''}${hasTypo ? '(typo)' : ''}`,
   );
-  return `${hold ? `${hold.by} ${hold.folder.name}, ` : ''}${what}${isHasty ? ', hastily' : ''}: ${folders.join(' ')}`;
+  const things = tree.things.map(({ name, folder }) => `${folder}:${name.slice('thing-'.length)}`);
+  const state = `${folders.join(' ')}; ${things.join(' ')}; grace ${tree.grace ?? 'none'}`;
+  return `${hold ? `${hold.by} ${hold.folder.name}, ` : ''}${what}${isHasty ? ', hastily' : ''}: ${state}`;
 }
+
+const setsPath = (namespace: string) => `/apis/${API_VERSION}/namespaces/${namespace}/releasesets`;
 
 const LOOK_MS = 500;
 /** A commit has had its effect if no Release has changed in so many looks. That is longer than an interval. */
@@ -59,7 +65,9 @@ class Play {
   readonly #cluster: Cluster;
   readonly #repository: Repository;
   readonly #site: Site;
-  readonly #uids = new Map<string, string | undefined>();
+  readonly #truths = new Truths();
+  /** The names of what the pipeline has applied. */
+  readonly #applied = new Set<string>();
 
   constructor(cluster: Cluster, repository: Repository, site: Site) {
     this.#cluster = cluster;
@@ -68,19 +76,46 @@ class Play {
   }
 
   async commit(
-    { tree, hold, isHasty }: Commit,
+    commit: Commit,
     { isFirst, isLast }: { isFirst: boolean; isLast: boolean },
   ): Promise<string[]> {
+    const { tree, hold, isHasty } = commit;
     if (hold !== undefined) await this.#hold(hold);
     await this.#repository.git('rm', '-r', '--quiet', '--ignore-unmatch', '.');
     const id = await this.#repository.commit(filesOf(tree, this.#site));
-    for (const folder of tree.folders.filter(({ parent }) => isFirst && parent === undefined)) {
-      const release = releaseOf(folder, this.#site);
-      await this.#cluster.api.must('POST', releasesPath(release.metadata.namespace), release);
+    if (!isFirst && !isLast) await this.#untilCalm(isHasty ? id : undefined);
+    await this.#runPipeline(tree);
+    return isFirst || isLast
+      ? await this.#untilLikeGit(commit, id)
+      : this.#truths.lossesAfter(commit, await this.#live());
+  }
+
+  /** Creates the new Releases without a parent. It comes when the others have dealt with the commit. */
+  async #runPipeline(tree: Tree): Promise<void> {
+    for (const root of rootsOf(tree, this.#site).filter(
+      ({ metadata }) => !this.#applied.has(metadata.name),
+    )) {
+      const { name, namespace } = root.metadata;
+      await this.#cluster.api.must(
+        'POST',
+        name === SET ? setsPath(namespace) : releasesPath(namespace),
+        root,
+      );
+      this.#applied.add(name);
     }
-    if (isFirst || isLast) return await this.#untilLikeGit(tree, id);
-    await this.#untilCalm(isHasty ? id : undefined);
-    return this.#lossesOf(tree, await this.#live());
+  }
+
+  /** Stands in for the time that passes. No parent or set writes the Releases that it has removed, so each one is patched. */
+  async #shortenGraces({ grace }: Tree, releases: readonly Release[]): Promise<void> {
+    const patch = { spec: { syncPolicy: { prune: { grace } } } };
+    const behind = releases.filter(
+      ({ spec }) => grace !== undefined && !JSON.stringify(spec).includes(`"grace":"${grace}"`),
+    );
+    if (behind.length > 0 && this.#applied.has(SET))
+      await this.#cluster.api.must('PATCH', `${setsPath(this.#site.namespaces[0] ?? '')}/${SET}`, {
+        spec: { template: patch },
+      });
+    for (const release of behind) await this.#patch(release, patch);
   }
 
   async states(): Promise<string[]> {
@@ -91,6 +126,7 @@ class Play {
   }
 
   async end(): Promise<void> {
+    await this.#cluster.api.must('DELETE', setsPath(this.#site.namespaces[0] ?? ''));
     for (const release of await this.#releases()) await this.#patch(release, { spec: { suspend: true } });
     for (const namespace of this.#site.namespaces)
       await this.#cluster.api.must('DELETE', releasesPath(namespace), { propagationPolicy: 'Orphan' });
@@ -125,12 +161,15 @@ class Play {
   }
 
   /** Resumes and unpins all Releases. One that does not look for commits gets a sync request, in place of its interval. */
-  async #untilLikeGit(tree: Tree, commit: string): Promise<string[]> {
+  async #untilLikeGit(last: Commit, commit: string): Promise<string[]> {
+    const { tree } = last;
     const annotations = { 'convoy.kumodo.io/sync': JSON.stringify({ id: commit }) };
     const wanted = new Map([
       ...thingsOf(tree).map(({ name, folder }) => [name, folder] as const),
-      ...tree.folders.map(({ name, parent }) => [name, parent] as const),
+      ...tree.folders.map(({ name, parent }) => [name, parent === SET ? undefined : parent] as const),
     ]);
+    const isAsWanted = (name: string, live: Live) =>
+      live.has(name) && live.get(name)?.metadata.labels?.[RELEASE_LABEL] === wanted.get(name);
     for (const until = performance.now() + 2 * WAIT_LIMIT_MS; ;) {
       await delay(LOOK_MS);
       const live = await this.#live();
@@ -142,37 +181,29 @@ class Play {
         else if (spec.interval === '1h' && status?.source?.revision.includes(commit) === false)
           await this.#patch(release, { metadata: { annotations } });
       }
-      const losses = this.#lossesOf(tree, live);
+      // The claim of a late Release must have arrived before its grace ends.
+      const hasArrived = thingsOf(tree).every(({ name }) => isAsWanted(name, live));
+      if (hasArrived) await this.#shortenGraces(tree, releases);
+      const losses = this.#truths.lossesAfter(last, live);
+      const isDone = (one: Release) =>
+        condition(one, 'Ready')?.status === 'True' &&
+        (one.status?.unpruned?.objects ?? []).every(({ object }) =>
+          mayStay(object.split(' ')[1] ?? '', live),
+        ) &&
+        // A set gives a member only the commits that change it.
+        (one.spec.source.git?.commit !== undefined || one.status?.source?.revision.includes(commit) === true);
       const open = [
         ...[...live.keys()]
-          .filter((name) => !wanted.has(name))
+          .filter((name) => !wanted.has(name) && !mayStay(name, live))
           .map((name) => `${name} has left Git, and stays`),
         ...[...wanted]
-          .filter(
-            ([name, owner]) => !live.has(name) || live.get(name)?.metadata.labels?.[RELEASE_LABEL] !== owner,
-          )
+          .filter(([name]) => !isAsWanted(name, live))
           .map(([name, owner]) => `${name} is not of ${owner}`),
-        ...releases
-          .filter(
-            (one) =>
-              condition(one, 'Ready')?.status !== 'True' ||
-              condition(one, 'Pruned') !== undefined ||
-              !one.status?.source?.revision.includes(commit),
-          )
-          .map(({ metadata }) => `${metadata.name} is not done`),
+        ...releases.filter((one) => !isDone(one)).map(({ metadata }) => `${metadata.name} is not done`),
       ];
       if (losses.length > 0) return losses;
       if (open.length === 0 || performance.now() > until) return open;
     }
-  }
-
-  #lossesOf(tree: Tree, live: ReadonlyMap<string, KubeObject>): string[] {
-    return [...thingsOf(tree), ...tree.folders].flatMap(({ name }) => {
-      const { uid, deletionTimestamp } = live.get(name)?.metadata ?? {};
-      const before = this.#uids.get(name) ?? uid;
-      this.#uids.set(name, before);
-      return uid === before && deletionTimestamp === undefined ? [] : `${name} is in Git, and was deleted`;
-    });
   }
 
   async #live(): Promise<Map<string, KubeObject>> {

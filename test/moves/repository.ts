@@ -6,7 +6,7 @@ export interface Folder {
   name: string;
   /** The number of its namespace. */
   home: number;
-  /** Undefined if a user has created it. */
+  /** Undefined if a pipeline applies it. May be SET. */
   parent: string | undefined;
   /** Its parent applies it behind a gate. */
   isGated: boolean;
@@ -15,7 +15,14 @@ export interface Folder {
   /** It does not look for commits by itself. */
   isSlow: boolean;
   hasTypo: boolean;
+  isChart: boolean;
 }
+
+/** The set that makes a Release for each folder below `apps`. */
+export const SET = 'apps';
+
+/** The names of a workload, the claim that it mounts, and the Secret that it reads. A chart generates the password. */
+export const DATABASE = { workload: 'thing-db', claim: 'thing-db-data', secret: 'thing-db-login' };
 
 export const COLLECTIONS = {
   PersistentVolumeClaim: '/api/v1/namespaces/*/persistentvolumeclaims',
@@ -36,6 +43,8 @@ export interface Thing {
 export interface Tree {
   folders: Folder[];
   things: Thing[];
+  /** `prune.grace` of all Releases. */
+  grace: string | undefined;
 }
 
 export interface Site {
@@ -45,8 +54,33 @@ export interface Site {
 
 const POD = { containers: [{ name: 'a', image: 'a' }] };
 
-export function releaseOf(folder: Folder, { url, namespaces }: Site) {
-  const { name, home, isGated, hasHook, hasOwnLogin, isSlow } = folder;
+const pathOf = ({ name, parent }: Folder) => (parent === SET ? `${SET}/${name}` : name);
+
+/** What the pipeline applies: the Releases without a parent, and the set. */
+export function rootsOf(tree: Tree, site: Site) {
+  const member = tree.folders.find(({ parent }) => parent === SET);
+  const roots = tree.folders.filter(({ parent }) => parent === undefined);
+  return [...roots.map((one) => releaseOf(one, tree, site)), ...(member ? [setOf(member, tree, site)] : [])];
+}
+
+function setOf(member: Folder, tree: Tree, site: Site) {
+  const name = '<< app.name >>';
+  const plain = { ...member, name, hasHook: false, hasOwnLogin: false, isSlow: false };
+  const { spec } = releaseOf(plain, tree, site);
+  return {
+    ...{ apiVersion: API_VERSION, kind: 'ReleaseSet' },
+    metadata: { name: SET, namespace: site.namespaces[0] ?? '' },
+    spec: {
+      generators: [{ as: 'app', folders: { source: spec.source, include: [`${SET}/*`] } }],
+      template: { metadata: { name }, spec: { ...spec, content: { ...spec.content, type: 'auto' } } },
+      prune: { orphaned: true, max: 100 },
+      interval: '3s',
+    },
+  };
+}
+
+function releaseOf(folder: Folder, { grace }: Tree, { url, namespaces }: Site) {
+  const { name, home, isGated, hasHook, hasOwnLogin, isSlow, isChart } = folder;
   const job = { template: { spec: { ...POD, restartPolicy: 'Never' } } };
   const annotations = {
     'convoy.kumodo.io/sync-wave': '1',
@@ -57,9 +91,9 @@ export function releaseOf(folder: Folder, { url, namespaces }: Site) {
     metadata: { name, namespace: namespaces[home] ?? '', ...(isGated && { annotations }) },
     spec: {
       source: { git: { url, branch: 'main', secretRef: { name: hasOwnLogin ? 'own-login' : 'login' } } },
-      content: { path: name },
+      content: { path: pathOf(folder), ...(isChart && { type: 'helm' }) },
       interval: isSlow ? '1h' : '3s',
-      syncPolicy: { prune: { orphaned: true } },
+      syncPolicy: { prune: { orphaned: true, grace } },
       healthAssessment: {},
       ...(hasHook && { lifecycleHooks: { preSync: [{ name: 'prepare', job }] } }),
     },
@@ -68,10 +102,14 @@ export function releaseOf(folder: Folder, { url, namespaces }: Site) {
 
 function manifestOf({ name, kind }: Thing, { namespaces: [namespace] }: Site): object {
   const labels = { app: name };
+  const volumes = [
+    { name: 'data', persistentVolumeClaim: { claimName: DATABASE.claim } },
+    { name: 'login', secret: { secretName: DATABASE.secret } },
+  ];
   const workload = {
     replicas: 0,
     selector: { matchLabels: labels },
-    template: { metadata: { labels }, spec: POD },
+    template: { metadata: { labels }, spec: { ...POD, ...(name === DATABASE.workload && { volumes }) } },
   };
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   const specs = {
@@ -93,14 +131,31 @@ export function thingsOf({ folders, things }: Tree): Thing[] {
   ];
 }
 
+/** The password is made once and then looked up, as in many public charts. */
+function passwordIn({ namespaces: [namespace = ''] }: Site): string {
+  return `apiVersion: v1
+kind: Secret
+metadata: {name: ${DATABASE.secret}, namespace: ${namespace}}
+data:
+  password: {{ dig "data" "password" (randAlpha 12 | b64enc) (lookup "v1" "Secret" "${namespace}" "${DATABASE.secret}") }}
+`;
+}
+
 export function filesOf(tree: Tree, site: Site): Record<string, string> {
   const files: Record<string, string> = {};
-  for (const thing of thingsOf(tree))
-    files[`${thing.folder}/${thing.name}.yaml`] = sourceOf(manifestOf(thing, site));
+  const put = (folderName: string | undefined, name: string, text: string) => {
+    const folder = tree.folders.find((one) => one.name === folderName);
+    if (folder) files[`${pathOf(folder)}/${folder.isChart ? 'templates/' : ''}${name}.yaml`] = text;
+  };
+  for (const thing of thingsOf(tree)) {
+    const text = thing.name === DATABASE.secret ? passwordIn(site) : sourceOf(manifestOf(thing, site));
+    put(thing.folder, thing.name, text);
+  }
   for (const folder of tree.folders) {
-    if (folder.parent !== undefined)
-      files[`${folder.parent}/${folder.name}.yaml`] = sourceOf(releaseOf(folder, site));
-    if (folder.hasTypo) files[`${folder.name}/typo.yaml`] = 'kind: [';
+    put(folder.parent, folder.name, sourceOf(releaseOf(folder, tree, site)));
+    if (folder.hasTypo) put(folder.name, 'typo', 'kind: [');
+    if (folder.isChart)
+      files[`${pathOf(folder)}/Chart.yaml`] = `{apiVersion: v2, name: ${folder.name}, version: 1.0.0}`;
   }
   return files;
 }

@@ -10,8 +10,11 @@ useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources']);
 
 /** A history mostly waits for the next fetch. */
 const AT_ONCE = 5;
-/** Histories that have found a fault. */
-const FIXED = sized({ short: [], long: [1_937_111_663, 1_937_111_756, 1_937_111_763, 1_937_111_791] });
+/** Plain histories that have found a fault. */
+const FIXED = sized<number[]>({
+  short: [],
+  long: [1_937_111_663, 1_937_111_756, 1_937_111_763, 1_937_111_791],
+});
 const drawn = Array.from({ length: repeats({ short: 1, long: 10 }) }, (_, index) => SEED + index);
 const seeds = [...drawn, ...FIXED];
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
@@ -19,7 +22,9 @@ const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE))
 test.each(groups)(
   'What is in Git keeps its UID, and all else goes, from the seed %i on',
   async (...group) => {
-    const results = await Promise.allSettled(group.map((seed) => faultsIn(cluster, drawHistory(seed))));
+    const results = await Promise.allSettled(
+      group.map((seed) => faultsIn(cluster, drawHistory(seed, { isPlain: FIXED.includes(seed) }))),
+    );
     const lines = results.flatMap((result, index) => {
       const faults = result.status === 'fulfilled' ? result.value : [String(result.reason)];
       return faults.length === 0 ? [] : [`seed ${group[index]}: ${faults.join('\n  ')}`];
