@@ -13,6 +13,9 @@ export const PURGE_ORDER = `${PREFIX}purge-order`;
 export const HOOK = `${PREFIX}hook`;
 export const CHART_HOOK = `${PREFIX}chart-hook`;
 export const PRUNE = `${PREFIX}prune`;
+/** Marks that Convoy puts on live objects, so that they outlast the Release that knew the reason. */
+export const EXISTED_BEFORE = `${PREFIX}existed-before`;
+export const KEPT_FOR_CLAIMS = `${PREFIX}kept-for-claims`;
 export const UPDATE_POLICY = `${PREFIX}update-policy`;
 export const ADOPTION_POLICY = `${PREFIX}adoption-policy`;
 export const HEALTH = `${PREFIX}health`;
@@ -188,6 +191,18 @@ const ON_OBJECTS: readonly Row[] = [
     meaning: 'Convoy never prunes or deletes the object',
   },
   {
+    name: EXISTED_BEFORE,
+    values: '"true"',
+    meaning:
+      'set by Convoy when it adopts a claim or volume that was made by hand, which it then never deletes',
+  },
+  {
+    name: KEPT_FOR_CLAIMS,
+    values: 'JSON with `claims` and `at`',
+    meaning:
+      'set by Convoy on the Secrets of a workload that it prunes, which then stay as long as these claims',
+  },
+  {
     name: UPDATE_POLICY,
     values: oneOf(UPDATE_POLICIES),
     default: DEFAULT_UPDATE_POLICY,
@@ -245,7 +260,7 @@ const ON_RELEASES: readonly Row[] = [
   { name: SUSPENDED_BY, values: 'a user name', meaning: 'who has suspended the Release; set by the webhook' },
   {
     name: PRUNE_CONFIRMED,
-    values: 'a digest for each object, separated by commas',
+    values: 'a digest for each object, separated by commas; with `?`, only if no workload names the object',
     meaning: 'the waiting objects that may be deleted; set by `kubectl convoy release prune`',
   },
   {

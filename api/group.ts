@@ -5,6 +5,8 @@ export const API_VERSION = `${GROUP}/${VERSION}`;
 
 /** Field manager for all server-side apply requests of a Release. */
 export const FIELD_MANAGER = 'convoy';
+/** Writes the annotations that protect an object. No apply removes them. */
+export const KEEP_MANAGER = 'convoy-keep';
 
 const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
 

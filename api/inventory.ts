@@ -1,6 +1,6 @@
 import type { Static } from 'typebox';
 import { SYNC_STRATEGIES } from './annotations.ts';
-import { ENTRIES_PER_SHARD, MAX_HEALTH_MESSAGE } from './limits.ts';
+import { ENTRIES_PER_SHARD, MAX_ELEMENTS, MAX_HEALTH_MESSAGE, MAX_USERS } from './limits.ts';
 import { HEALTH_STATES } from './healthRules.ts';
 import { type KindDefinition, AGE, column } from './kind.ts';
 import type { KubeObject } from './object.ts';
@@ -12,12 +12,29 @@ export type StageName = (typeof STAGES)[number];
 
 export const WAIT_FIELDS = {
   for: oneOf(
-    'What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, or another Object that waits.',
-    ['Answer', 'Handover', 'Confirmation', 'Workload', 'Object'] as const,
+    'What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, another Object that waits, the end of its Grace, or a Claim whose workload has read it.',
+    ['Answer', 'Handover', 'Confirmation', 'Workload', 'Object', 'Grace', 'Claim'] as const,
   ),
   why: string('The reason, for people.', 2048),
   until: optional(time('When the wait ends by itself. If absent, it has no limit.')),
+  users: optional(
+    list(
+      'UIDs of the live workload that names it, and of the Releases that this would be deleted with.',
+      string('A UID.', 128),
+      { maxItems: MAX_USERS },
+    ),
+  ),
 };
+
+/** For the status of a parent or set. */
+export const graces = optional(
+  list(
+    'The Releases that it has removed, and that wait for their grace. They keep running, and others may take their objects.',
+    object('One Release.', { uid: string('Its UID.', 128), since: time('When the grace began.') }),
+    { maxItems: MAX_ELEMENTS },
+  ),
+);
+export type Graces = Static<typeof graces>;
 
 const wait = object('Why the object is not deleted yet.', {
   ...WAIT_FIELDS,
@@ -30,6 +47,7 @@ const leaving = object('Set once the object has left the render.', {
   after: optional(string('The last revision that had the object.', 1024)),
   by: optional(string('The first applied revision without it.', 1024)),
   goesBack: optional(boolean('If true, a rollback or a pin has removed it.')),
+  graceFrom: optional(time('When its grace began. Any Release may take it from then on.')),
   wait: optional(wait),
 });
 export type Leaving = Static<typeof leaving>;

@@ -19,6 +19,7 @@ export const DEFAULTS = {
   syncStrategy: DEFAULT_SYNC_STRATEGY,
   clusterWave: DEFAULT_WAVE,
   pruneOrphaned: false,
+  pruneGrace: '0s',
   deletionPolicy: 'Delete',
   rollback: 'Never',
   hookTimeout: '5m',
@@ -110,6 +111,8 @@ export const MAX_NOT_RESTORED = 10;
 export const MAX_AWAITED = 5000;
 /** Objects that `status.unpruned` names. */
 export const MAX_UNPRUNED = 20;
+/** UIDs in the wait for a workload. */
+export const MAX_USERS = 16;
 /** How long an object without data waits for a Release that cannot say whether it wants it. */
 export const PRUNE_WAIT_MS = 600_000;
 

@@ -40,6 +40,23 @@ export function ownerLabels(release: { metadata: ObjectMeta }): Record<string, s
   };
 }
 
+/** The Release that an object belongs to. */
+export interface Owner {
+  namespace: string;
+  name: string;
+}
+
+/** The Release in the labels of an object. A long name is shortened there. */
+export function labelledRelease({ metadata }: { metadata: ObjectMeta }): Owner | undefined {
+  const { [RELEASE_LABEL]: name = '', [RELEASE_NAMESPACE_LABEL]: namespace = '' } = metadata.labels ?? {};
+  return name === '' || namespace === '' ? undefined : { namespace, name };
+}
+
+/** For messages. */
+export function describeOwner({ namespace, name }: Owner): string {
+  return `${name} in ${namespace}`;
+}
+
 /** Converts `namespace/name` of a Release into the form in which labelledOwner returns it. */
 export function labelsOf(key: string): string {
   return key.split('/').map(labelValue).join('/');

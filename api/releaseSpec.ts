@@ -21,6 +21,7 @@ import {
   objectName,
   oneOf,
   optional,
+  period,
   string,
   stringMap,
 } from './schema.ts';
@@ -157,6 +158,12 @@ const syncPolicy = object(
               317,
             ),
             { maxItems: 64 },
+          ),
+        ),
+        grace: optional(
+          period(
+            'How long storage that has left the render waits before it is deleted. A parent or set waits as long before it deletes a Release with storage.',
+            { documentedDefault: DEFAULTS.pruneGrace },
           ),
         ),
         after: optional(

@@ -26,7 +26,7 @@ import {
   MAX_WAVES,
   SYNC_HISTORY,
 } from './limits.ts';
-import { WAIT_FIELDS } from './inventory.ts';
+import { graces, WAIT_FIELDS } from './inventory.ts';
 import { commitStatuses } from './notifications.ts';
 import {
   boolean,
@@ -524,6 +524,13 @@ export const releaseStatus = object('Observed state of the Release; written only
       'While it waits for other Releases: UIDs of the Releases that it is going to prune. Others may take their objects.',
       string('A UID.', 128),
       { maxItems: MAX_AWAITED },
+    ),
+  ),
+  graces,
+  removedBy: optional(
+    string(
+      'Set while the last version stands in for the source, because this parent or set has removed the Release and waits for its grace.',
+      512,
     ),
   ),
   replaced: optional(

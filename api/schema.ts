@@ -213,6 +213,15 @@ export function delay(description: string, options: FieldOptions = {}): TString 
   });
 }
 
+/** A Go duration from zero to a year. */
+export function period(description: string, options: FieldOptions = {}): TString {
+  return bounded(description, options, {
+    rule: "duration(self) <= duration('8760h')",
+    message: 'must be 8760h or shorter, for example 24h',
+    check: lasts((milliseconds) => milliseconds <= 8760 * 3600 * SECOND_MS),
+  });
+}
+
 /** A Go duration of at least one second, to prevent busy loops. */
 export function interval(description: string, options: FieldOptions = {}): TString {
   return bounded(description, options, {

@@ -1,6 +1,7 @@
 import type { Static } from 'typebox';
 import { fleetVersion, rolloutSettings } from './fleet/fleet.ts';
 import { commonStatus, labelSelector, leaseStatus, secretRef } from './fragments.ts';
+import { graces } from './inventory.ts';
 import { type KindDefinition, AGE, column, ofCondition } from './kind.ts';
 import { DEFAULTS, MAX_ELEMENTS, MAX_NAMED_BY_SET } from './limits.ts';
 import { commitStatuses, receiverOf } from './notifications.ts';
@@ -194,6 +195,7 @@ const status = object('Observed state of the set; written only by the controller
       { maxItems: MAX_ELEMENTS },
     ),
   ),
+  graces,
   commits: commitStatuses,
   hasFailed: optional(boolean('The set has failed, and has not been ready since.')),
 });

@@ -26,6 +26,7 @@ import type { Options } from './options.ts';
 import { watchPushes } from './push/relay.ts';
 import { reportRuleFault } from './release/outcome/events.ts';
 import { BACKOFF, ReleaseLoop } from './releaseLoop.ts';
+import { KnownWishes } from './render/knownWishes.ts';
 import { RenderTurns } from './render/turns.ts';
 import { Reports } from './reports/reports.ts';
 import { ServiceAccounts } from './run/serviceAccounts.ts';
@@ -243,6 +244,7 @@ export class Controller {
       others: this.#others(),
       stale: new StaleStatuses(),
       revisions: new SetRevisions(home.client, log),
+      wishes: new KnownWishes(),
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),

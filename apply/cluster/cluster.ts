@@ -1,5 +1,6 @@
 import type { KubeClient } from '../../kube/client.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
+import { isForbidden } from '../../kube/transport/errors.ts';
 
 /** Requests in flight for one Release. */
 export const CONCURRENCY = 32;
@@ -24,4 +25,17 @@ export interface TargetCluster {
   isHome: boolean;
   /** The only namespace that objects may be applied to; undefined if there is no limit. */
   onlyNamespace?: string | undefined;
+}
+
+/** Reads as the Release, or as Convoy itself if that is forbidden. */
+export async function withEitherIdentity<T>(
+  cluster: TargetCluster,
+  read: (as: TargetCluster) => Promise<T>,
+): Promise<T> {
+  try {
+    return await read(cluster);
+  } catch (error) {
+    if (!isForbidden(error) || cluster.watcher === cluster.client) throw error;
+    return await read({ ...cluster, client: cluster.watcher });
+  }
 }

@@ -21,7 +21,6 @@ import { CONCURRENCY } from '../cluster/cluster.ts';
 import type { DeletionDecision, DeletionScope } from './scope.ts';
 import { entryKey, isUnproven } from '../stored/inventory.ts';
 import { type Deletable, LiveObjects, outlineOf } from '../live/liveObjects.ts';
-import { otherOwner, type OwnerSearch } from '../live/ownership.ts';
 import { finalizedInside, instancesLeft, instancesText, isKept, keptInside } from './containedObjects.ts';
 import { wantedNamespace } from '../object/targetNamespace.ts';
 import { reviseForRelated } from './relatedObjects.ts';
@@ -78,7 +77,7 @@ export async function decideEachAlone(
 }
 
 async function decide(
-  { cluster, release, keptUids, manifests, left, awaited, actsAs, goingBack }: DeletionScope,
+  { cluster, release, keptUids, manifests, left, actsAs, goingBack }: DeletionScope,
   home: HomeNamespace,
   objects: LiveObjects,
   entry: InventoryEntry,
@@ -100,8 +99,6 @@ async function decide(
   const why =
     reasonToLeave(live, release, entry, home, sparesAdopted) ?? reasonToStay(live, { keptUids, manifests });
   if (why !== undefined) return { entry, action: 'leave', why };
-  const heir = awaited?.get(live.metadata.uid ?? '');
-  if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to ${heir.name}` };
   if (cluster.isHome && isOfInstallation(live, release))
     return {
       entry,
@@ -122,10 +119,6 @@ async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): 
   const { entry, target } = decision;
   // One that is being deleted already takes them along anyway.
   if (target.live.metadata.deletionTimestamp !== undefined) return decision;
-  const other = mayHoldData(entry)
-    ? ((await parentWith(scope, entry)) ?? scope.rivalFor?.(entry))
-    : undefined;
-  if (other !== undefined) return { entry, action: 'leave', why: `the Release ${other} takes it over` };
   const { disabled: kept, ofOthers } = await keptInside(cluster, target.live, scope);
   if (ofOthers.length > 0)
     return { entry, action: 'leave', why: `${firstOf(ofOthers)} in it is of another Release` };
@@ -149,15 +142,6 @@ async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): 
     ? { entry, action: 'wait', why, advice, awaited: instances.found }
     : { entry, action: 'leave', why };
 }
-
-/** The Release that has applied this one lists an object before it takes it back. */
-function parentWith(scope: DeletionScope, key: ObjectKey): Promise<string | undefined> | undefined {
-  const { cluster: target, home, release } = scope;
-  const search = searches.getOrInsertComputed(scope, () => ({ home, target, release }));
-  return target.isHome ? otherOwner(search, { key, live: release }).catch(unless(isForbidden)) : undefined;
-}
-
-const searches = new WeakMap<DeletionScope, OwnerSearch>();
 
 /** The Namespace of the Release is read only if a Namespace is to be deleted. */
 async function homeOf(

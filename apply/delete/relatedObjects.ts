@@ -71,7 +71,7 @@ async function dataNear(scope: DeletionScope, targets: readonly Deletable[]): Pr
   const spared = listed.flatMap(({ uid, kept, handedOver }) =>
     (kept ?? handedOver) === true ? (uid ?? []) : [],
   );
-  const staying = new Set([...keptUids, ...spared, ...(awaited?.keys() ?? [])]);
+  const staying = new Set([...keptUids, ...spared, ...(awaited ?? [])]);
   const entries = listed.filter((entry) => {
     const { namespace, uid = '', kept = false, existedBefore = false } = entry;
     const isWorthIt = mayHoldData(entry) || (kept && mayBeFilled(entry));

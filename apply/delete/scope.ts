@@ -2,7 +2,6 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Staying } from '../../engine/plan/successors.ts';
-import type { Neighbor } from '../../engine/prune/verdict.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { TargetCluster } from '../cluster/cluster.ts';
 import type { Deletable } from '../live/liveObjects.ts';
@@ -17,12 +16,12 @@ export interface DeletionScope extends Staying {
   listed: readonly InventoryEntry[];
   /** Objects that the same deletion has left in place so far. */
   left: readonly ObjectKey[];
-  /** The other Releases that wait for objects, by the UIDs of these. */
-  awaited?: ReadonlyMap<string, Neighbor>;
+  /** UIDs of the objects that other Releases wait for. Nothing may take them along. */
+  awaited?: ReadonlySet<string>;
+  /** The cluster of another Release; undefined if it cannot be reached from here. */
+  targetOf: (release: Release) => TargetCluster | undefined;
   /** The user name of the ServiceAccount that deletes. */
   actsAs?: string | undefined;
-  /** Another Release that applies the object too. If both have taken it at once, that one does not wait for it yet. */
-  rivalFor?: (key: ObjectKey) => string | undefined;
   /** UIDs of objects that are deleted earlier: a preview still finds them. */
   deletedBefore?: ReadonlySet<string>;
   /** How an earlier version is applied again. Objects that a later one has adopted stay: after a pin, those that may hold data. */

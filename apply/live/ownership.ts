@@ -1,22 +1,21 @@
 import pMap from 'p-map';
-import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { ReleaseInventory } from '../../api/inventory.ts';
-import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
-import { isOwnedBy, isOwnedByAnother, labelledOwner, labelValue } from '../../api/ownership.ts';
+import { describe, keyOf, keyString, type KubeObject, type ObjectKey, storeKey } from '../../api/object.ts';
+import { isOwnedBy, isOwnedByAnother, labelledRelease, labelValue, type Owner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { changesSpec } from '../../engine/drift/comparable.ts';
-import { keptBy } from '../../engine/objects/helmAnnotations.ts';
-import { isRelease, mayHoldData } from '../../engine/plan/deletion.ts';
+import { mayHoldData } from '../../engine/plan/deletion.ts';
 import { adoptionObstacle } from '../../engine/plan/existence.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
+import { isOffered } from '../../engine/prune/grace.ts';
+import { removalsIn } from '../../engine/prune/removal.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { isForbidden, isNotFound, unless, unlessGone } from '../../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from '../cluster/cluster.ts';
 import { OwnershipConflict } from '../cluster/errors.ts';
 import type { Inventory } from '../stored/inventory.ts';
-import { RemovedReleases } from './removedReleases.ts';
+import { inventoriesOf, Lineage } from './lineage.ts';
 
 /** What decides whose an object is. */
 export interface OwnershipScope {
@@ -102,87 +101,69 @@ export async function ownershipOf(
   return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs, owner }) };
 }
 
-const givenUp = new WeakMap<OwnershipScope, Map<string, Promise<boolean>>>();
+const lineages = new WeakMap<OwnershipScope, Lineage>();
+const lineageOf = (scope: OwnershipScope): Lineage =>
+  lineages.getOrInsertComputed(scope, () => new Lineage(scope.home));
 
 /**
- * Whether the render prunes this Release or one that has applied it, or takes its spec back. That would never happen while its objects
- * are in the way.
+ * Whether the render prunes the owner or a Release that has applied it, or takes its spec back. That would never happen while its objects
+ * are in the way. The inventory does not record it yet.
  */
-function givesUp(scope: OwnershipScope, owner: string): Promise<boolean> {
-  const { home, target, release, inventory, plan, isGoingBack = false } = scope;
-  const find = async (): Promise<boolean> => {
-    if (!target.isHome || plan === undefined || inventory?.entries().some(isRelease) !== true) return false;
-    const line = new Set([owner.split(' in ').reverse().join('/')]);
-    for (const id of line) {
-      const [namespace = '', name = ''] = id.split('/');
-      const live = await home
-        .get(RESOURCES.Release, { namespace, name })
-        .catch(unless(isNotFound, isForbidden));
-      if (live === undefined) return false;
-      line.add(labelledOwner(live) || id);
-      const entry = isOwnedBy(live, release) ? inventory.get(keyOf(live)) : undefined;
-      if (entry === undefined) continue;
-      const wanted = objectsOfPlan(plan).find(({ key }) => keyString(key) === keyString(entry))?.object;
-      if (wanted !== undefined) return isGoingBack && changesSpec(wanted, live);
-      const stays = (entry.kept ?? entry.handedOver ?? keptBy(live)) !== undefined;
-      return !stays && (isGoingBack || release.spec.syncPolicy?.prune?.orphaned === true);
-    }
-    return false;
-  };
-  return givenUp.getOrInsertComputed(scope, () => new Map()).getOrInsertComputed(owner, find);
-}
-
-const removedIn = new WeakMap<OwnershipScope, RemovedReleases>();
-
-/** Whether a prune is going to delete the owner, and not this Release. Two that both go would take the object in turns. */
-async function outlasts(scope: OwnershipScope, owner: string): Promise<boolean> {
-  const { home, target, release } = scope;
-  const [name = '', namespace = ''] = owner.split(' in ');
-  if (!target.isHome && namespace !== release.metadata.namespace) return false;
-  const removed = removedIn.getOrInsertComputed(scope, () => new RemovedReleases(home));
-  return (await removed.has({ namespace, name })) && !(await removed.has(release.metadata));
+async function givesUp(scope: OwnershipScope, owner: Owner): Promise<boolean> {
+  const { target, release, inventory, plan, isGoingBack = false } = scope;
+  if (!target.isHome || plan === undefined || inventory === undefined) return false;
+  const lineage = lineageOf(scope);
+  const line = await lineage.lineOf(await lineage.find(owner));
+  const index = line.findIndex(({ parent }) => parent.metadata.uid === release.metadata.uid);
+  const own = line[index];
+  if (own === undefined) return false;
+  const key = keyString(keyOf(own.child));
+  const wanted = objectsOfPlan(plan).find((planned) => keyString(planned.key) === key)?.object;
+  if (wanted !== undefined) return isGoingBack && changesSpec(wanted, own.child);
+  const hasLeft = isGoingBack || release.spec.syncPolicy?.prune?.orphaned === true;
+  return removalsIn([...line.slice(0, index), { ...own, hasLeft }]).length > 0;
 }
 
 /**
- * `NAME in NAMESPACE` of the other Release whose inventory lists the object; undefined if there is none. For Releases of other
- * namespaces on other clusters, the labels decide alone: the server of a tenant could send any, and learn what others own.
+ * Whether a prune is going to delete the owner, and not this Release. That prune may be waiting for this one. Two that both go would
+ * take the object in turns.
+ */
+async function outlasts(scope: OwnershipScope, owner: Owner): Promise<boolean> {
+  const { target, release } = scope;
+  if (!target.isHome && owner.namespace !== release.metadata.namespace) return false;
+  const lineage = lineageOf(scope);
+  return (await lineage.isRemoved(owner)) && !(await lineage.isRemoved(release.metadata));
+}
+
+/**
+ * The other Release whose inventory lists the object; undefined if there is none. For Releases of other namespaces on other clusters, the
+ * labels decide alone: the server of a tenant could send any, and learn what others own.
  */
 export async function otherOwner(
   scope: OwnerSearch,
   { key, live }: { key: ObjectKey; live: Pick<KubeObject, 'metadata'> },
-): Promise<string | undefined> {
+): Promise<Owner | undefined> {
   const { target, release } = scope;
-  const { [RELEASE_LABEL]: name = '', [RELEASE_NAMESPACE_LABEL]: namespace = '' } =
-    live.metadata.labels ?? {};
-  if (name === '' || namespace === '') return undefined;
-  if (!target.isHome && namespace !== labelValue(release.metadata.namespace ?? ''))
-    return `${name} in ${namespace}`;
+  const labelled = labelledRelease(live);
+  if (labelled === undefined) return undefined;
+  if (!target.isHome && labelled.namespace !== labelValue(release.metadata.namespace ?? '')) return labelled;
   const known = listedIn.getOrInsertComputed(scope, () => new Map());
-  const owners = known.getOrInsertComputed(`${namespace}/${name}`, () =>
-    readOtherOwners(scope, { namespace, name }),
-  );
+  const owners = known.getOrInsertComputed(storeKey(labelled), () => readOtherOwners(scope, labelled));
   const found = await owners;
   return found.get(keyString(key)) ?? found.get(EVERY_OBJECT);
 }
 
 export type OwnerSearch = Pick<OwnershipScope, 'home' | 'target' | 'release'>;
-/** `NAME in NAMESPACE` of Releases, by the keys of their objects. */
-type Owners = ReadonlyMap<string, string>;
+/** By the keys of their objects. */
+type Owners = ReadonlyMap<string, Owner>;
 
 const EVERY_OBJECT = '';
 
 /** A scope lasts for one check of all objects, of which thousands may have the same labels. */
 const listedIn = new WeakMap<OwnerSearch, Map<string, Promise<Owners>>>();
 
-async function readOtherOwners(
-  { home, release }: OwnerSearch,
-  { namespace, name }: { namespace: string; name: string },
-): Promise<Owners> {
-  const labelSelector = `${RELEASE_LABEL}=${name}`;
-  const { items } = await home.listAll<ReleaseInventory>(RESOURCES.ReleaseInventory, {
-    namespace,
-    labelSelector,
-  });
+async function readOtherOwners({ home, release }: OwnerSearch, { namespace, name }: Owner): Promise<Owners> {
+  const items = await inventoriesOf(home, { namespace, name });
   const isOther = (owner: { name: string }): boolean =>
     owner.name !== release.metadata.name || namespace !== release.metadata.namespace;
   if (items.length === 0 && isOther({ name })) {
@@ -194,15 +175,15 @@ async function readOtherOwners(
       owner?.spec.suspend === true &&
       owner.metadata.deletionTimestamp === undefined &&
       (owner.status?.inventory?.entries ?? 0) > 0;
-    if (hasLostIt) return new Map([[EVERY_OBJECT, `${name} in ${namespace}`]]);
+    if (hasLostIt) return new Map([[EVERY_OBJECT, { namespace, name }]]);
   }
   return new Map(
     items.flatMap(({ metadata, spec }) => {
       const owner = metadata.ownerReferences?.find(isOther);
       if (owner === undefined) return [];
       return spec.entries
-        .filter(({ handedOver }) => handedOver !== true)
-        .map((entry) => [keyString(entry), `${owner.name} in ${namespace}`] as const);
+        .filter((entry) => !isOffered(entry))
+        .map((entry) => [keyString(entry), { namespace, name: owner.name }] as const);
     }),
   );
 }

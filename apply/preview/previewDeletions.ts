@@ -2,14 +2,17 @@ import pMap from 'p-map';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { keyString, type ObjectKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
 import { keysOfHooks, objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
-import { mayGoNow } from '../../engine/prune/verdict.ts';
-import { ApiError } from '../../kube/transport/errors.ts';
+import { NO_SURROUNDINGS } from '../../engine/prune/snapshot.ts';
+import { decideLeaving, type Verdict } from '../../engine/prune/verdict.ts';
+import { ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';
 import { applyErrorOf } from '../object/applyError.ts';
 import { CONCURRENCY, partition } from '../cluster/cluster.ts';
 import { decideDeletions } from '../delete/decide.ts';
 import type { DeletionDecision, DeletionScope } from '../delete/scope.ts';
+import { listingParents, readSurroundings } from '../delete/surroundings.ts';
 import { entryKey } from '../stored/inventory.ts';
 import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
 
@@ -66,13 +69,16 @@ async function preview(
       release.status?.local === undefined
         ? `system:serviceaccount:${release.metadata.namespace ?? ''}:${release.spec.serviceAccountName ?? DEFAULTS.serviceAccountName}`
         : undefined,
+    targetOf: (other: Release) =>
+      other.spec.clusterRef?.name === release.spec.clusterRef?.name ? cluster : undefined,
     signal,
   };
 
+  const verdicts = isPruned ? await verdictsOn(deletion, redundant) : new Map<string, Verdict>();
   const stages = planDeletion(redundant, staying).flatMap((wave) => wave.stages);
   const previews: ObjectPreview[] = [];
   for (const { entries } of stages) {
-    const decisions = (await decideEach(deletion, entries)).map((one) => withVerdict(deletion, one));
+    const decisions = (await decideEach(deletion, entries)).map((one) => withVerdict(one, verdicts));
     for (const decision of decisions) {
       if (decision.action === 'leave') left.push(entryKey(decision.entry));
       if (decision.action === 'delete') deletedBefore.add(decision.target.live.metadata.uid ?? '');
@@ -85,25 +91,36 @@ async function preview(
 }
 
 /** Only the controller can ask other Releases, so this goes by the answers that it has recorded. */
+async function verdictsOn(
+  scope: DeletionScope,
+  listed: readonly InventoryEntry[],
+): Promise<ReadonlyMap<string, Verdict>> {
+  const { release, manifests, goingBack } = scope;
+  const now = new Date();
+  const leaving = { at: now.toISOString(), goesBack: goingBack !== undefined };
+  const entries = listed.map((entry): InventoryEntry => ({ leaving, ...entry }));
+  const isAnswered = (entry: InventoryEntry): boolean =>
+    !['Answer', 'Handover'].includes(entry.leaving?.wait?.for ?? '');
+  // The preview of an object that may not be read says so.
+  const around = await readSurroundings(scope, entries, () => true).catch(unless(isForbidden));
+  return decideLeaving(entries, {
+    // The ServiceAccount of the Release may see more than the user.
+    ...{ ...(around ?? NO_SURROUNDINGS), unseen: new Set(), release, manifests },
+    relatives: await listingParents(scope, entries),
+    asked: new Set(entries.filter(isAnswered).map(keyString)),
+    ...{ isDeletedByUser: release.metadata.deletionTimestamp !== undefined, limitMs: 0, now: now.getTime() },
+  }).verdicts;
+}
+
 function withVerdict(
-  { release, manifests, goingBack }: DeletionScope,
   decision: DeletionDecision | Unread,
+  verdicts: ReadonlyMap<string, Verdict>,
 ): DeletionDecision | Unread {
-  if (decision.action !== 'delete') return decision;
-  const { entry } = decision;
-  const { leaving = { at: '', goesBack: goingBack !== undefined } } = entry;
-  const answers =
-    leaving.wait?.for === 'Answer' || leaving.wait?.for === 'Handover' ? undefined : { silent: [] };
-  const verdict = mayGoNow(
-    { ...entry, leaving },
-    { release, manifests, answersFor: () => answers, limitMs: 0, now: 0 },
-  );
-  if (verdict.is === 'go') return decision;
-  return {
-    entry,
-    action: 'leave',
-    why: verdict.is === 'leave' ? verdict.why : `its prune waits: ${verdict.wait.why}`,
-  };
+  const { entry, action } = decision;
+  const verdict = verdicts.get(keyString(entry));
+  if (action !== 'delete' || verdict === undefined || verdict.is === 'go') return decision;
+  const why = verdict.is === 'leave' ? verdict.why : `its prune waits: ${verdict.wait.why}`;
+  return { entry, action: 'leave', why };
 }
 
 /** An object that could not be read, so that it is unknown what a sync does with it. */

@@ -1,7 +1,7 @@
 import type { InventoryEntry, Wait } from '../../api/inventory.ts';
 import { keyString, type ObjectKey } from '../../api/object.ts';
 import type { JobRecord, ReleaseStatus } from '../../api/release.ts';
-import { omit, sameJson } from '../../engine/objects/value.ts';
+import { defined, omit, sameJson } from '../../engine/objects/value.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 
 /** How a Job has ended, as far as it is known. */
@@ -138,11 +138,11 @@ export class Inventory {
     return entry?.purged === true && entry.uid === undefined;
   }
 
-  /** Records why an object that has left the render is not deleted yet; undefined if nothing holds it. */
-  waits(key: ObjectKey, wait: Wait | undefined): void {
+  /** Records why an object that has left the render is not deleted yet, and since when its grace runs, if it does. */
+  waits(key: ObjectKey, wait: Wait | undefined, graceFrom?: string): void {
     const entry = this.get(key);
     if (entry?.leaving === undefined) return;
-    const leaving = { ...omit(entry.leaving, 'wait'), ...(wait && { wait }) };
+    const leaving = { ...omit(entry.leaving, 'wait', 'graceFrom'), ...defined({ wait, graceFrom }) };
     this.set({
       ...omit(entry, 'handedOver'),
       leaving,

@@ -1,5 +1,5 @@
 import { keyOf, type KubeObject } from '../../api/object.ts';
-import { isOwnedBy, isOwnedByAnother, labelledOwner } from '../../api/ownership.ts';
+import { describeOwner, isOwnedBy, isOwnedByAnother, labelledOwner } from '../../api/ownership.ts';
 import type { HookStatus, Release } from '../../api/release.ts';
 import { awaitGone, blockers } from '../../apply/live/awaitDeletion.ts';
 import { unlessNamespaceGone } from '../../apply/live/liveObjects.ts';
@@ -41,8 +41,9 @@ export async function createChartObject(
     return { job: live };
   if (live !== undefined && isOwnedByAnother(live, release)) {
     const owner = await otherOwner({ home: home.client, target, release }, { key, live });
-    const refused = `it belongs to the Release ${owner ?? ''}: rename one of the two objects`;
-    if (owner !== undefined) return { refused, isRetryable: false };
+    const refused =
+      owner && `it belongs to the Release ${describeOwner(owner)}: rename one of the two objects`;
+    if (refused !== undefined) return { refused, isRetryable: false };
   }
   const isKept = live !== undefined && keptBy(live) !== undefined && !runsToEnd(key);
   const isRunning =

@@ -2,8 +2,8 @@ import type { ReadyReason } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
-import { asNeighbor } from '../../engine/prune/neighbors.ts';
-import type { Neighbor } from '../../engine/prune/verdict.ts';
+import { asNeighbor, type Maker } from '../../engine/prune/neighbors.ts';
+import type { Neighbor } from '../../engine/prune/snapshot.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 
@@ -31,8 +31,9 @@ export class Heirs {
       onAdd: learn,
       onUpdate: (release, before) => {
         learn(release);
-        if (reasonOf(release) !== reasonOf(before) || waitsToEnd(release) !== waitsToEnd(before))
-          this.#wakeParentsOf(release);
+        if (![newsForParents(before), ''].includes(newsForParents(release)))
+          for (const parent of this.#parentsOf(release)) this.#wake(storeKey(parent));
+        this.gracesChanged(release, before);
         const known = new Set(stoppedBy(before));
         if (stoppedBy(release).every((uid) => known.has(uid))) return;
         for (const other of othersThan(release, releases.list()))
@@ -46,16 +47,11 @@ export class Heirs {
     });
   }
 
-  /** The Releases that have applied this one may wait for it with their prune or a gate. */
-  #wakeParentsOf(release: Release): void {
+  /** The Releases that have applied this one, from the nearest on. */
+  #parentsOf(release: Release): Release[] {
     const line = new Set([release]);
-    for (const child of line) {
-      const parent = this.releases.get(labelledOwner(child));
-      if (parent === undefined || line.has(parent)) return;
-      line.add(parent);
-      if (release.metadata.deletionTimestamp !== undefined || stoppedBy(release).length > 0)
-        this.#wake(storeKey(parent));
-    }
+    for (const child of line) line.add(this.releases.get(labelledOwner(child)) ?? child);
+    return [...line].slice(1);
   }
 
   #learn(release: Release, isWaiting: boolean): void {
@@ -64,17 +60,32 @@ export class Heirs {
   }
 
   /**
-   * The Releases that wait, by the UIDs of the objects.
+   * The Releases that wait, with the UIDs of the objects.
    * @param options `onlyStopped`: without those that could not apply the objects yet
    */
-  waitingFor(release: Release, { onlyStopped = false } = {}): Map<string, Neighbor> {
-    return new Map(
-      this.#near(release)
-        .filter((other) => !onlyStopped || stoppedBy(other).length > 0)
-        .flatMap((other) =>
-          (other.status?.awaited ?? []).map((uid) => [uid, asNeighbor(other, release)] as const),
-        ),
+  waitingFor(release: Release, { onlyStopped = false } = {}): (Neighbor & { awaits: ReadonlySet<string> })[] {
+    return this.#near(release)
+      .filter((other) => !onlyStopped || stoppedBy(other).length > 0)
+      .map((other) => ({ ...asNeighbor(other, release), awaits: new Set(other.status?.awaited) }));
+  }
+
+  /** UIDs of the workloads and Releases that the deletions of Releases wait for. */
+  awaitedUsers(): Set<string> {
+    return new Set(this.releases.list().filter(waitsToEnd).flatMap(usersAwaitedBy));
+  }
+
+  /** Reconciles the Releases whose grace has begun or ended, and those that may now take their objects. */
+  gracesChanged(maker: Maker, before: Maker): void {
+    const [now, earlier] = [maker, before].map(
+      ({ status }) => new Set(status?.graces?.map(({ uid }) => uid)),
     );
+    const changed = now?.symmetricDifference(earlier ?? now) ?? new Set();
+    if (changed.size === 0) return;
+    for (const release of this.releases.list()) {
+      const line = [release, ...this.#parentsOf(release)];
+      if (stoppedBy(release).length > 0 || line.some(({ metadata }) => changed.has(metadata.uid ?? '')))
+        this.#wake(storeKey(release));
+    }
   }
 
   /** Reconciles the Releases that wait, after this one has given up objects. */
@@ -90,6 +101,19 @@ export class Heirs {
 /** Whether it is being deleted, and some of its objects may not go yet. */
 export function waitsToEnd(release: Release | undefined): boolean {
   return release?.metadata.deletionTimestamp !== undefined && release.status?.unpruned !== undefined;
+}
+
+function usersAwaitedBy({ status }: Release): string[] {
+  return status?.unpruned?.objects.flatMap(({ users = [] }) => users) ?? [];
+}
+
+/** Its parents may wait for a Release with their prune or a gate: for its deletion, for its conflict, or until it has no storage left. */
+function newsForParents(release: Release): string {
+  const { metadata, status } = release;
+  if (metadata.deletionTimestamp !== undefined)
+    return JSON.stringify([reasonOf(release), waitsToEnd(release), usersAwaitedBy(release)]);
+  if (status?.removedBy !== undefined) return String(status.inventory?.entries);
+  return stoppedBy(release).length > 0 ? 'stopped' : '';
 }
 
 function reasonOf({ status }: Release): string | undefined {

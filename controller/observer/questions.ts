@@ -1,15 +1,16 @@
 import { SET_LABEL } from '../../api/annotations.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { Answers } from '../../engine/prune/verdict.ts';
+import type { Relative } from '../../engine/prune/snapshot.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
 import { UnreadChanges } from './unreadChanges.ts';
 
 /** What one round of asking has found. */
 export interface Round {
-  /** By the keys of the objects. */
-  answers: ReadonlyMap<string, Answers>;
+  relatives: readonly Relative[];
+  /** The keys of the objects that it is about. */
+  asked: ReadonlySet<string>;
   /** `namespace/name` of the Releases and sets whose changes can change the answers. */
   awaited: ReadonlySet<string>;
 }

@@ -7,6 +7,7 @@ import type { Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { entryKey, Inventory } from '../../apply/stored/inventory.ts';
 import { isAdoptedInVain, takenBackBy } from '../../engine/plan/deletion.ts';
+import { isClaim } from '../../engine/plan/successors.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
@@ -24,9 +25,10 @@ import { StoredRelease } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 import { InventoryStore } from '../store/inventory.ts';
 import { deleteObjects, obstacleOfWaits } from '../waves/deleteObjects.ts';
-import type { DeletionRun, Obstacle } from '../waves/deleter.ts';
-import type { Verdict } from '../../engine/prune/verdict.ts';
-import { markLeaving, nextQuestionAt, verdictsFor } from './asking/verdicts.ts';
+import type { Obstacle } from '../waves/deleter.ts';
+import type { DeletionRun, Removed } from '../waves/deletionScope.ts';
+import type { Decision } from '../../engine/prune/verdict.ts';
+import { deciderFor, markLeaving, nextQuestionAt } from './asking/verdicts.ts';
 import { announce } from './outcome/events.ts';
 import { listBeforeApply } from './rendering/listing.ts';
 import { planRender } from './rendering/render.ts';
@@ -186,13 +188,18 @@ async function runsDeleteHooks(removal: Removal): Promise<boolean | Obstacle> {
   if (hasDeleteHooks(release)) return true;
   const inventory = await store.read();
   const entries = markLeaving(removal, inventory, inventory.entries(), undefined);
-  const verdicts = await verdictsOf(removal, entries);
-  if ([...verdicts.values()].some(({ is }) => is === 'leave')) return false;
-  for (const entry of entries) {
+  const { verdicts } = (await deciderOf(removal, { inventory, entries, goingBack: takenBackBy(release) }))();
+  if ([...verdicts.values()].some((one) => one.is === 'leave' && one.isWanted === true)) return false;
+  // Whether a Secret or ConfigMap stays for a workload says nothing about the data.
+  const waits = entries.flatMap((entry) => {
     const verdict = verdicts.get(keyString(entry));
-    if (verdict?.is === 'wait') inventory.waits(entry, verdict.wait);
-  }
-  if ([...verdicts.values()].some(({ is }) => is === 'wait')) {
+    if (verdict?.is !== 'wait') return [];
+    return verdict.wait.for !== 'Claim' && (verdict.wait.for !== 'Workload' || isClaim(entry))
+      ? { entry, ...verdict }
+      : [];
+  });
+  for (const { entry, wait } of waits) inventory.waits(entry, wait);
+  if (waits.length > 0) {
     await store.write(inventory, services.now().getTime());
     return obstacleOfWaits(removal, inventory) ?? false;
   }
@@ -206,16 +213,13 @@ async function runsDeleteHooks(removal: Removal): Promise<boolean | Obstacle> {
 }
 
 /** Nothing waits if the deletion has to end now. The Namespace is read only if something would. */
-async function verdictsOf(
-  removal: Removal,
-  entries: readonly InventoryEntry[],
-): Promise<Map<string, Verdict>> {
+async function deciderOf(removal: Removal, removed: Removed): Promise<() => Decision> {
   const { services, release } = removal;
   const mustEnd = async (): Promise<boolean> =>
     isForced(release) ||
     services.command !== undefined ||
     (await isTerminating(services, release).catch(unless(isForbidden))) === true;
-  return await verdictsFor({ ...removal, redaction: new Redaction() }, entries, {
+  return await deciderFor({ ...removal, redaction: new Redaction() }, removed, {
     current: undefined,
     mustEnd,
   });
@@ -274,15 +278,10 @@ async function removeObjects(
   for (const entry of inventory.entries()) if (entry.namespace === ending) inventory.drop(entryKey(entry));
   const due = inventory.entries().filter(({ namespace }) => only === undefined || namespace === only);
   const entries = markLeaving(removal, inventory, due, undefined);
+  const removed = { inventory, entries, goingBack: takenBackBy(release) };
   try {
-    return await deleteObjects(removal, {
-      cause: 'Delete',
-      inventory,
-      entries,
-      waitMs: WAIT_MS,
-      goingBack: takenBackBy(release),
-      verdicts: await verdictsOf(removal, entries),
-    });
+    const decide = await deciderOf(removal, removed);
+    return await deleteObjects(removal, { ...removed, cause: 'Delete', decide, waitMs: WAIT_MS });
   } finally {
     if (!signal.aborted) await store.write(inventory, services.now().getTime());
   }

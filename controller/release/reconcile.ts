@@ -18,6 +18,7 @@ import { runJobsAgain } from './applying/renderJobs.ts';
 import { type Found, type Findings, merged, stopped } from './outcome/found.ts';
 import { inFleet } from './health/inFleet.ts';
 import { isWhollyApplied } from './rendering/listing.ts';
+import { lastIfRemoved, mayBeOfRemoval } from './removed.ts';
 import { migrate } from './start/migrate.ts';
 import { type Rendered, renderRelease } from './renderRelease.ts';
 import type { Result } from './outcome/result.ts';
@@ -41,6 +42,7 @@ import { takeOver } from './start/takeOver.ts';
  * 5. The rollout is decided again by the health of the applied objects. If it has failed, the last healthy render is applied in one step.
  * 6. If the render is not applied, the status still says which objects of other Releases it wants, and how healthy the running one is.
  *    With `failurePolicy.stranded`, the running render is still rolled back at its own deadline.
+ *    A Release that waits for its grace applies its last render in place of a source that is gone (removed.ts).
  *
  * Each step returns what it has found, and the status follows from that alone (engine/status). A step that cannot continue throws or
  * returns a Halt: it has the reason for the status, and says what continues the Release. That is an event that is watched for, a retry
@@ -64,13 +66,31 @@ export async function reconcile(
   const { run, request, stop } = await begin(home, clusters, read, turn);
   if (stop !== undefined) return await finish(run, read, { ...(await whileSuspended(run, clusters)), stop });
 
-  const { current, ...rendered } = await renderRelease(run, request);
-  const done =
-    current &&
-    (await rollOut(rendered, current, request).catch((error: unknown): Found => stopped(error, run.signal)));
-  const tried = { ...rendered.found, ...done };
-  const found = merged(tried, await whileUnapplied(rendered.run, current, tried));
+  const { rendered, tried } = await applySourceOrLast(run, request);
+  const found = merged(tried, await whileUnapplied(rendered.run, rendered.current, tried));
   return await finish(run, read, { ...found, stop: found.stop ?? rendered.outage });
+}
+
+/** Follows the source. If that fails because the Release was removed, its last version stands in for as long as its grace lasts. */
+async function applySourceOrLast(
+  run: ReleaseRun,
+  request: SyncRequest | undefined,
+): Promise<{ rendered: Rendered; tried: Found }> {
+  const apply = async (rendered: Rendered): ReturnType<typeof applySourceOrLast> => {
+    const { current, found } = rendered;
+    const done =
+      current &&
+      (await rollOut(rendered, current, request).catch((error: unknown): Found =>
+        stopped(error, run.signal),
+      ));
+    return { rendered, tried: { removedBy: undefined, ...found, ...done } };
+  };
+  const last = (): Promise<Rendered | undefined> =>
+    lastIfRemoved(run).catch((error: unknown) => ({ run, found: stopped(error, run.signal) }));
+  const wasRemoved = run.release.status?.removedBy !== undefined;
+  const outcome = await apply((wasRemoved ? await last() : undefined) ?? (await renderRelease(run, request)));
+  const standIn = !wasRemoved && mayBeOfRemoval(outcome.tried.stop) ? await last() : undefined;
+  return standIn?.current === undefined ? outcome : await apply(standIn);
 }
 
 /** Decides what to apply, and applies it: the render, nothing, or the last healthy render if the rollout has failed. */

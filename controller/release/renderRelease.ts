@@ -23,7 +23,16 @@ const NAMED = 10;
 
 /** What the status says about the source and its render. */
 export type RenderFindings = Findings<
-  'revision' | 'signer' | 'bases' | 'chart' | 'inputs' | 'pin' | 'render' | 'isLight' | 'hasPods'
+  | 'revision'
+  | 'signer'
+  | 'bases'
+  | 'chart'
+  | 'inputs'
+  | 'pin'
+  | 'render'
+  | 'isLight'
+  | 'hasPods'
+  | 'removedBy'
 >;
 
 export interface Rendered {

@@ -14,6 +14,7 @@ import type { ClusterWaves } from '../observer/clusterWaves.ts';
 import type { HookJobs } from '../observer/hookJobs.ts';
 import type { Observer } from '../observer/observer.ts';
 import type { Reader } from '../observer/readRights.ts';
+import type { KnownWishes } from '../render/knownWishes.ts';
 import type { Renderer } from '../render/renderer.ts';
 import type { RenderTurns } from '../render/turns.ts';
 import type { Reports } from '../reports/reports.ts';
@@ -61,6 +62,7 @@ export interface Services {
   questions: Questions;
   others: Others;
   renderer: Renderer;
+  wishes: KnownWishes;
   renderTurns: RenderTurns;
   renders: Renders;
   revisions: SetRevisions;

@@ -9,9 +9,10 @@ import { ownRights } from '../../apply/delete/ownRights.ts';
 import { hasContainers } from '../../engine/objects/podSpec.ts';
 import { type DeletionWave, isRelease, planDeletion } from '../../engine/plan/deletion.ts';
 import { unprunedLines, unprunedOf } from '../../engine/status/unpruned.ts';
-import { isConfirmed } from '../../engine/prune/verdict.ts';
+import { isConfirmed } from '../../engine/prune/confirmation.ts';
 import { report } from '../run/report.ts';
-import { Deleter, type DeletionOptions, type DeletionRun, type Obstacle } from './deleter.ts';
+import { Deleter, type DeletionOptions, type Obstacle } from './deleter.ts';
+import type { DeletionRun } from './deletionScope.ts';
 
 /**
  * Deletes objects in delete waves, and in each wave in the reverse order of the stages (docs/reference/deletion.md, "Prune and deletion"). The
@@ -25,20 +26,39 @@ export async function deleteObjects(
 ): Promise<Obstacle | undefined> {
   const { inventory, cause } = options;
   const deleter = new Deleter(run, options);
-  const going = await deleter.holdBack();
+  const going = await deleter.holdBack(options.entries);
   reportConfirmed(run, going);
-  const obstacle = await deleteInOrder(deleter, going, cause === 'Delete' ? deleter.waiting : []);
-  const rest = going.filter((entry) => inventory.get(entry) !== undefined);
+  const remaining = (): InventoryEntry[] => {
+    const waiting = new Set(deleter.waiting);
+    return going.filter((entry) => inventory.get(entry) !== undefined && !waiting.has(entry));
+  };
+  const first = await deleteInOrder(deleter, going, cause === 'Delete' ? deleter.waiting : []);
+  const obstacle =
+    (first?.isWaiting === true ? await deleteAwaited(run, deleter, remaining()) : undefined) ?? first;
+  deleter.watchWaits();
+  const rest = remaining();
   const child = obstacle?.isWaiting === true ? rest.find(isRelease) : undefined;
   const wait: Wait | undefined = child && {
     for: 'Object',
     why: `objects of ${describe(child)} wait, and that one is deleted first`,
   };
   // A time limit that has passed must not begin again.
-  for (const entry of rest) if (entry.leaving?.wait?.until === undefined) inventory.waits(entry, wait);
+  for (const entry of rest)
+    if (entry.leaving?.wait?.until === undefined) inventory.waits(entry, wait, entry.leaving?.graceFrom);
   if (obstacle !== undefined) return obstacle;
   if (cause !== 'Delete' || deleter.waiting.length === 0) deleter.forgetLeft();
   return deleter.waiting.length === 0 ? undefined : obstacleOfWaits(run, inventory);
+}
+
+/** A Release that is deleted first may wait for a workload of a later stage, which would then wait for that Release in turn. */
+async function deleteAwaited(
+  { services }: DeletionRun,
+  deleter: Deleter,
+  remaining: readonly InventoryEntry[],
+): Promise<Obstacle | undefined> {
+  const awaited = services.heirs.awaitedUsers();
+  const entries = remaining.filter(({ uid = '' }) => awaited.has(uid));
+  return entries.length === 0 ? undefined : await deleter.deleteStage({ name: 'Regular', entries });
 }
 
 /** Says what the objects of the inventory wait for. */

@@ -6,17 +6,19 @@ import { type ApplyError, applyErrorLines, applyErrorOf } from '../../apply/obje
 import { CONCURRENCY, partition } from '../../apply/cluster/cluster.ts';
 import { decideDeletions, decideEachAlone } from '../../apply/delete/decide.ts';
 import type { DeletionDecision, DeletionScope } from '../../apply/delete/scope.ts';
+import { markPasswords } from '../../apply/delete/marks.ts';
 import { freeClaims } from '../../apply/delete/mountedClaims.ts';
 import { awaitChange, awaitGone, blockers } from '../../apply/live/awaitDeletion.ts';
-import { entryKey, type Inventory } from '../../apply/stored/inventory.ts';
+import { awaitEndOfWait } from '../../apply/live/awaitWaits.ts';
+import { entryKey } from '../../apply/stored/inventory.ts';
 import type { Deletable } from '../../apply/live/liveObjects.ts';
 import { type DeletionStage, isRelease } from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
-import { type Verdict, waitBeside } from '../../engine/prune/verdict.ts';
+import { type Decision, type Verdict, waitBeside, type Waiting } from '../../engine/prune/verdict.ts';
 import { isConflict, isForbidden, unless, unlessGone } from '../../kube/transport/errors.ts';
 import { waitsToEnd } from '../observer/heirs.ts';
 import { report } from '../run/report.ts';
-import type { ReleaseRun } from '../run/run.ts';
+import { type DeletionRun, keptBeside, type Removed, scopeOf } from './deletionScope.ts';
 
 /** Why objects are deleted. */
 type DeletionCause =
@@ -33,19 +35,12 @@ const LEFT_BEHIND: Readonly<Record<DeletionCause, string>> = {
   Delete: 'is left behind',
 };
 
-export interface DeletionOptions {
+export interface DeletionOptions extends Removed {
   cause: DeletionCause;
-  inventory: Inventory;
-  entries: readonly InventoryEntry[];
   /** How long to wait in each stage until its objects are deleted, before the reconcile ends (ms). */
   waitMs: number;
-  goingBack?: DeletionScope['goingBack'];
-  /** Those of the render, which may go on with the objects. */
-  manifests?: DeletionScope['manifests'];
-  /** The keys of the objects that a later prune deletes. */
-  later?: ReadonlySet<string>;
-  /** Whether the objects may go now, by their keys. One without a verdict may. */
-  verdicts?: ReadonlyMap<string, Verdict>;
+  /** Whether the objects may go now. It is asked again before each stage, since a deletion takes time. Without it, all may. */
+  decide?: () => Decision;
 }
 
 /** What blocks a deletion. */
@@ -65,8 +60,6 @@ export interface Obstacle {
   isForGood?: boolean;
 }
 
-export type DeletionRun = Pick<ReleaseRun, 'services' | 'release' | 'stored' | 'signal'>;
-
 type Blocked = Extract<DeletionDecision, { action: 'wait' }>;
 
 /** The steps of one deletion. Each keeps the inventory up to date. */
@@ -74,43 +67,61 @@ export class Deleter {
   readonly #run: DeletionRun;
   readonly #options: DeletionOptions;
   readonly #kept: readonly InventoryEntry[];
-  readonly #waiting: InventoryEntry[] = [];
+  readonly #waiting = new Map<InventoryEntry, Waiting>();
+  #verdicts: Decision['verdicts'] = new Map();
+  /** The passwords that are marked, as JSON. */
+  readonly #marked = new Set<string>();
   /** Objects that are kept on purpose. */
   readonly #left: ObjectKey[] = [];
   /** Objects that are decided again at the end; undefined from then on. */
   #putOff: Set<InventoryEntry> | undefined = new Set();
 
   constructor(run: DeletionRun, options: DeletionOptions) {
-    const { inventory, entries } = options;
     this.#run = run;
     this.#options = options;
-    const leaving = new Set(entries.map((entry) => keyString(entry)));
-    this.#kept = inventory.entries().filter((entry) => !leaving.has(keyString(entry)));
+    this.#kept = keptBeside(options);
   }
 
   /** The objects that do not go now. */
   get kept(): readonly InventoryEntry[] {
-    return [...this.#kept, ...this.#waiting];
+    return [...this.#kept, ...this.waiting];
   }
 
   get waiting(): readonly InventoryEntry[] {
-    return this.#waiting;
+    return [...this.#waiting.keys()];
   }
 
   /** Sets the objects aside that may not go now. One that is gone, or is never deleted, has nothing to wait for. @returns the others */
-  async holdBack(): Promise<InventoryEntry[]> {
-    const { entries, verdicts, inventory } = this.#options;
-    const verdictOf = (entry: InventoryEntry): Verdict => verdicts?.get(keyString(entry)) ?? { is: 'go' };
+  async holdBack(entries: readonly InventoryEntry[]): Promise<InventoryEntry[]> {
+    const { inventory, decide } = this.#options;
+    if (decide === undefined || entries.length === 0) return [...entries];
+    const { verdicts, passwords } = decide();
+    this.#verdicts = verdicts;
+    const verdictOf = (entry: InventoryEntry): Verdict => verdicts.get(keyString(entry)) ?? { is: 'go' };
     const [free, held] = partition(entries, (entry) => verdictOf(entry).is === 'go');
     await this.#hold(held, verdictOf);
-    const beside = new Map(free.map((entry) => [entry, waitBeside(entry, this.#waiting)]));
+    const { waiting } = this;
+    const beside = new Map(free.map((entry) => [entry, waitBeside(entry, waiting)]));
     const [going, tied] = partition(free, (entry) => beside.get(entry) === undefined);
     await this.#hold(tied, (entry) => {
       const wait = beside.get(entry);
-      return wait === undefined ? { is: 'go' } : { is: 'wait', wait };
+      return wait === undefined ? { is: 'go' } : { is: 'wait', wait, graceFrom: entry.leaving?.graceFrom };
     });
     for (const entry of going) if (entry.handedOver === true) inventory.waits(entry, undefined);
+    const unmarked = passwords.filter((one) => !this.#marked.has(JSON.stringify(one)));
+    await markPasswords(this.#run.services.target, unmarked, (key) => inventory.get(key) !== undefined);
+    for (const one of unmarked) this.#marked.add(JSON.stringify(one));
     return going;
+  }
+
+  /** Reconciles the Release when a live object changes that something waits for. */
+  watchWaits(): void {
+    const { services, release } = this.#run;
+    const waits = [...this.#waiting.values()].filter(({ on }) => on !== undefined);
+    if (waits.length > 0)
+      services.wakeups.add(storeKey(release), (signal) =>
+        awaitEndOfWait(services.target, release, waits, signal),
+      );
   }
 
   async #hold(
@@ -119,7 +130,7 @@ export class Deleter {
   ): Promise<void> {
     if (entries.length === 0) return;
     const { inventory } = this.#options;
-    for (const decision of await decideEachAlone({ ...this.scope(), awaited: new Map() }, entries)) {
+    for (const decision of await decideEachAlone(this.scope(), entries)) {
       const { entry, action } = decision;
       const verdict = action === 'leave' ? ({ is: action, why: decision.why } as const) : verdictOf(entry);
       if (action === 'gone' || action === 'moved') this.#drop(entry);
@@ -128,8 +139,8 @@ export class Deleter {
         if (action !== 'leave' || entry.leaving?.wait !== undefined) inventory.givenUp(entry);
       } else if (verdict.is === 'wait') {
         if (verdict.wait.for === 'Handover') this.#reportLeft(entry, verdict.wait.why);
-        inventory.waits(entry, verdict.wait);
-        this.#waiting.push(entry);
+        inventory.waits(entry, verdict.wait, verdict.graceFrom);
+        this.#waiting.set(entry, verdict);
       }
     }
   }
@@ -247,37 +258,21 @@ export class Deleter {
   }
 
   scope(): DeletionScope {
-    const { services, release, signal } = this.#run;
-    return {
-      cluster: services.target,
-      home: services.home.client,
-      release,
-      listed: [...this.#kept, ...this.#options.entries.map((entry) => this.#asListed(entry))],
-      manifests: this.#options.manifests ?? [],
-      keptUids: new Set(
-        this.#kept.flatMap((entry) =>
-          this.#options.later?.has(keyString(entry)) === true ? [] : (entry.uid ?? []),
-        ),
-      ),
-      left: this.#left,
-      awaited: services.heirs.waitingFor(release),
-      actsAs: services.actsAs?.user,
-      rivalFor: (key) => services.observer.neighbourWith(release, key),
-      goingBack: this.#options.goingBack,
-      signal,
-    };
+    const listed = [...this.#kept, ...this.#options.entries.map((entry) => this.#asListed(entry))];
+    return { ...scopeOf(this.#run, this.#options, this.#kept), listed, left: this.#left };
   }
 
   /** What waits must not go with its owner either. */
   #asListed(entry: InventoryEntry): InventoryEntry {
-    const { inventory, verdicts } = this.#options;
-    const isHeld = (verdicts?.get(keyString(entry))?.is ?? 'go') !== 'go';
+    const { inventory } = this.#options;
+    const isHeld = (this.#verdicts.get(keyString(entry))?.is ?? 'go') !== 'go';
     return isHeld ? { ...entry, kept: true } : (inventory.get(entry) ?? entry);
   }
 
   /** Decides which objects to delete, and records those that need no deletion. */
   async #decide(entries: readonly InventoryEntry[]): Promise<DeletionDecision[]> {
-    const decisions = await decideDeletions(this.scope(), entries);
+    const going = await this.holdBack(entries);
+    const decisions = await decideDeletions(this.scope(), going);
     for (const decision of decisions) {
       const key = entryKey(decision.entry);
       if (decision.action === 'gone') this.#isGone(key);

@@ -1,4 +1,4 @@
-import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
+import { EXISTED_BEFORE, PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import type { KubeObject, ObjectKey } from '../../api/object.ts';
 
 // What the annotations of Helm say about an object of a chart.
@@ -26,6 +26,7 @@ export function isKeptByHelm({ metadata }: KubeObject): boolean {
 /** The annotation because of which an object is never deleted; undefined if it has none. */
 export function keptBy(object: KubeObject): string | undefined {
   if (object.metadata.annotations?.[PRUNE] === PRUNE_DISABLED) return `${PRUNE}: ${PRUNE_DISABLED}`;
+  if (object.metadata.annotations?.[EXISTED_BEFORE] === 'true') return EXISTED_BEFORE;
   return isKeptByHelm(object) ? `${RESOURCE_POLICY}: keep` : undefined;
 }
 

@@ -1,4 +1,4 @@
-import { TAKEN_BACK } from '../../api/annotations.ts';
+import { EXISTED_BEFORE, TAKEN_BACK } from '../../api/annotations.ts';
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry, StageName } from '../../api/inventory.ts';
 import { isNamespace, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
@@ -169,6 +169,7 @@ export function reasonToLeave(
   const isKnown = live.metadata.uid === uid;
   if (!isApplied(live) || !(isKnown || isOwnedBy(live, release))) return reasonNotOurs(isKnown, uid);
   const annotation = keptBy(live);
+  if (annotation === EXISTED_BEFORE) return `it existed before Convoy applied it (${EXISTED_BEFORE})`;
   if (annotation !== undefined) return `it has the annotation ${annotation}`;
   const tool = keptByTool(live, release.spec.content);
   if (tool !== undefined) return `it is marked so that ${tool} would keep it`;

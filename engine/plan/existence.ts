@@ -1,5 +1,6 @@
 import { ADOPTION_POLICY, type AdoptionPolicy } from '../../api/annotations.ts';
 import { groupKindOf, type KubeObject } from '../../api/object.ts';
+import { describeOwner, type Owner } from '../../api/ownership.ts';
 import type { PodCondition } from '../pods/podStatus.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { textAt, valueAt } from '../objects/pointer.ts';
@@ -10,8 +11,8 @@ export interface AdoptionFacts {
   live: KubeObject;
   /** Whether this Release has applied the object, or was interrupted while doing so. */
   isOurs: boolean;
-  /** `name in namespace` of another Release whose inventory contains the object. */
-  owner: string | undefined;
+  /** Another Release whose inventory contains the object. */
+  owner: Owner | undefined;
 }
 
 /**
@@ -21,7 +22,7 @@ export interface AdoptionFacts {
  */
 export function adoptionObstacle({ adoptionPolicy, live, isOurs, owner }: AdoptionFacts): string | undefined {
   if (owner !== undefined && !mayTake(adoptionPolicy, live, isOurs)) {
-    return `belongs to the Release ${owner}: remove it from one of the two Releases, rename it, or annotate it here with ${ADOPTION_POLICY}: Always to take it over. This stops the other Release`;
+    return `belongs to the Release ${describeOwner(owner)}: remove it from one of the two Releases, rename it, or annotate it here with ${ADOPTION_POLICY}: Always to take it over. This stops the other Release`;
   }
   if (adoptionPolicy !== 'Never' || isOurs) return undefined;
   return `already exists, and is annotated with ${ADOPTION_POLICY}: Never: delete it, rename the one in this Release, or remove the annotation to take it over`;

@@ -1,3 +1,5 @@
+import { SET_LABEL } from '../../api/annotations.ts';
+import { labelledOwner } from '../../api/ownership.ts';
 import { GROUP } from '../../api/group.ts';
 import {
   describe,
@@ -36,10 +38,12 @@ export interface Staying {
 export function reasonToStay(live: KubeObject, { keptUids, manifests }: Staying): string | undefined {
   const key = keyOf(live);
   if (groupKindOf(live) === `${GROUP}/Release`) {
-    const set = manifests.find(
-      (one) => groupKindOf(one) === `${GROUP}/ReleaseSet` && isOfSet(live, one.metadata.name),
-    );
-    return set && `the ReleaseSet ${set.metadata.name} has taken it over`;
+    const set = live.metadata.labels?.[SET_LABEL];
+    // A set removes the labels of the parent from a Release that it takes during its grace.
+    const isTaken =
+      labelledOwner(live) === '' ||
+      manifests.some((one) => groupKindOf(one) === `${GROUP}/ReleaseSet` && isOfSet(live, one.metadata.name));
+    return set !== undefined && isTaken ? `the ReleaseSet ${set} has taken it over` : undefined;
   }
   const isSecret = groupKindOf(live) === '/Secret';
   // Operators also put owners on objects of other kinds that remain the user's.
@@ -58,20 +62,30 @@ export function userOf(key: ObjectKey, manifests: readonly KubeObject[]): KubeOb
   if (key.group !== '') return undefined;
   const users = usersIn.getOrInsertComputed(
     manifests,
-    () => new Map(manifests.toReversed().flatMap((one) => namedBy(one).map((id) => [id, one]))),
+    () =>
+      new Map(
+        manifests.toReversed().flatMap((one) => objectsNamedBy(one).map((named) => [keyString(named), one])),
+      ),
   );
   return users.get(keyString(key)) ?? (isClaim(key) ? setWithTemplateFor(key, manifests) : undefined);
 }
 
 /** A custom resource counts by the field names of a pod. The spec of a Release or set can have those of other workloads. */
-function namedBy(object: KubeObject): string[] {
+export function objectsNamedBy(object: KubeObject): ObjectKey[] {
   const { group, kind, namespace } = keyOf(object);
+  if (group === 'networking.k8s.io' && kind === 'Ingress')
+    return listAt(object, ['spec', 'tls'])
+      .flatMap((one) => textAt(one, '/secretName') ?? [])
+      .map((name) => ({ group: '', kind: 'Secret', namespace, name }));
   if (isBuiltInGroup(group) && !hasContainers(group, kind) && kind !== 'ServiceAccount')
-    return claimsIn(object).map((name) => keyString({ ...CLAIM, namespace, name }));
+    return claimsIn(object).map((name) => ({ ...CLAIM, namespace, name }));
   const { spec, imagePullSecrets } = object;
-  return referencesIn({ spec, imagePullSecrets }).map(([named, name]) =>
-    keyString({ group: '', kind: named, namespace, name }),
-  );
+  return referencesIn({ spec, imagePullSecrets }).map(([named, name]) => ({
+    group: '',
+    kind: named,
+    namespace,
+    name,
+  }));
 }
 
 function setWithTemplateFor(
@@ -96,14 +110,17 @@ export function claimsIn(object: KubeObject): string[] {
   );
 }
 
+/** Whether a StatefulSet has made a claim, or would. */
+export function isFromTemplates(set: KubeObject, claim: string): boolean {
+  const [, stem] = /^(.*)-\d+$/.exec(claim) ?? [];
+  return templatesOf(set).some(
+    (one) => stem === `${textAt(one, '/metadata/name') ?? ''}-${set.metadata.name}`,
+  );
+}
+
 function hasTemplateFor(set: KubeObject, claim: string): boolean {
-  return templatesOf(set).some((template) => {
-    const [, stem, ordinal] = /^(.*)-(\d+)$/.exec(claim) ?? [];
-    const { replicas, ordinals } = set['spec'] as { replicas?: number; ordinals?: { start?: number } };
-    // One that is stopped or autoscaled may need any.
-    const end = (ordinals?.start ?? 0) + (replicas === undefined || replicas === 0 ? Infinity : replicas);
-    return (
-      stem === `${textAt(template, '/metadata/name') ?? ''}-${set.metadata.name}` && Number(ordinal) < end
-    );
-  });
+  const { replicas, ordinals } = set['spec'] as { replicas?: number; ordinals?: { start?: number } };
+  // One that is stopped or autoscaled may need any.
+  const end = (ordinals?.start ?? 0) + (replicas === undefined || replicas === 0 ? Infinity : replicas);
+  return isFromTemplates(set, claim) && Number(claim.split('-').at(-1)) < end;
 }

@@ -6,14 +6,14 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { managedFieldsOf } from '../drift/mark.ts';
 import { hasAddress, originOf } from '../source/place.ts';
 import { conditionOf } from '../status/conditions.ts';
-import type { Neighbor } from './verdict.ts';
+import type { Neighbor } from './snapshot.ts';
 
 // Which Releases could want an object that leaves another one (docs/reference/deletion.md, "Who is asked").
 
 /** What can make Releases. */
 export type Maker = Release | ReleaseSet;
 
-export function sourcesOf({ spec: { source, content } }: Release): Source[] {
+export function sourcesOf({ spec: { source, content } }: Pick<Release, 'spec'>): Source[] {
   return [source, content?.helm?.valuesSource].filter((one) => one !== undefined);
 }
 
@@ -106,7 +106,7 @@ export function isSettled({ metadata, spec, status = {} }: Release): boolean {
     applied?.reason === 'Applied' &&
     applied.observedGeneration === metadata.generation &&
     conditionOf(conditions, 'Ready')?.reason !== 'Suspended' &&
-    (spec.pin ?? attempt) === undefined &&
+    (spec.pin ?? attempt ?? status.removedBy) === undefined &&
     lastAttempted?.renderRef === lastSuccessful?.renderRef &&
     !BEFORE_OBJECTS.has(lastAttempted?.failure?.stage)
   );

@@ -1,148 +1,291 @@
-import { hash } from 'node:crypto';
-import { PRUNE_CONFIRMED } from '../../api/annotations.ts';
-import type { InventoryEntry, Wait } from '../../api/inventory.ts';
-import {
-  describe,
-  isNamespace,
-  keyOf,
-  keyString,
-  type KubeObject,
-  type ObjectKey,
-} from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
+import type { Wait } from '../../api/inventory.ts';
+import { MAX_USERS } from '../../api/limits.ts';
+import { describe, isNamespace, keyOf, keyString, type ObjectKey } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { isDefinition, mayHoldData } from '../plan/deletion.ts';
 import { isClaim, isVolume, userOf } from '../plan/successors.ts';
-
-/** Another Release or a set, as the status of this one may show it. */
-export interface Neighbor {
-  uid: string;
-  /** Such as `the Release db`. */
-  name: string;
-}
-
-/** What the Releases that could want an object have said. */
-export interface Answers {
-  /** The one that wants it. `hasApplied`: it has done so already. */
-  heir?: (Neighbor & { hasApplied?: boolean }) | undefined;
-  /** Those that cannot say, each with the reason. */
-  silent: readonly (Neighbor & { why: string })[];
-}
-
-export interface Situation {
-  release: Pick<Release, 'metadata'> & { spec: Pick<Release['spec'], 'syncPolicy'> };
-  /** The objects of its render; none if it is being deleted. */
-  manifests: readonly KubeObject[];
-  /** Undefined while the others are being asked. */
-  answersFor: (key: ObjectKey) => Answers | undefined;
-  /** How long an object without data waits for an answer. A deletion waits no longer for anything. */
-  limitMs: number;
-  /** UIDs of the heirs that a prune is going to delete. What is left to them might have no owner afterwards. */
-  removedHeirs?: ReadonlySet<string>;
-  /** The objects block a new one. */
-  isUrgent?: boolean;
-  /** In milliseconds since the epoch. */
-  now: number;
-}
+import { isConfirmed, isConfirmedDespiteUse, needsConfirmation } from './confirmation.ts';
+import { type Fates, type Password, Passwords } from './passwords.ts';
+import type { LeavingEntry, Neighbor, Relative, Snapshot, User } from './snapshot.ts';
 
 export type Verdict =
   | { is: 'go' }
   /** It stays in the inventory, and is decided again. */
-  | { is: 'wait'; wait: Wait }
-  /** It stays on the cluster, and leaves the inventory. */
-  | { is: 'leave'; why: string };
+  | ({ is: 'wait' } & Waiting)
+  /** It stays on the cluster, and leaves the inventory. `isWanted`: others go on with it, and it may have data. */
+  | { is: 'leave'; why: string; isWanted?: true };
 
-type Leaving = ObjectKey & Pick<InventoryEntry, 'uid' | 'leaving' | 'handedOver'>;
+export interface Waiting {
+  wait: Wait;
+  /** See `leaving.graceFrom`. */
+  graceFrom?: string | undefined;
+  /** The live object whose change can end the wait, and its state if a change of that is enough. */
+  on?: { key: ObjectKey; state?: string };
+  /** Only the answers of the relatives are missing. */
+  isUnasked?: true;
+}
+
+export interface Decision {
+  /** By the keys of the objects. */
+  verdicts: ReadonlyMap<string, Verdict>;
+  /** The Secrets of the workloads that go, with the claims that stay. This must be recorded before a workload is deleted. */
+  passwords: readonly Password[];
+}
+
+/** A reason not to delete an object now. A deletion cannot wait for ever, so `inDeletion` says what it does instead. */
+interface Hold extends Waiting {
+  inDeletion: 'leave at once' | 'leave at the limit' | 'delete at the limit';
+}
 
 /**
- * Decides whether an object that has left a Release may go now (docs/reference/deletion.md, "Prune and deletion"). Prunes, deletions, sets and `release diff`
- * all ask here. What is never deleted depends on the live object, and is in reasonToLeave.
+ * Decides whether the objects that have left a Release may go now (docs/reference/deletion.md, "Prune and deletion"). Prunes, deletions,
+ * sets and `release diff` all ask here. The first of these that applies holds an object:
+ *
+ * 1. Another Release wants it.
+ * 2. A workload or a render names it.
+ * 3. It is storage in its grace, or a Release in its grace needs it.
+ * 4. It is a Secret of a removed workload whose claim stays.
+ * 5. A Release that may want it cannot answer, or a user has to confirm it.
+ *
+ * What is never deleted depends on the live object alone, and is in reasonToLeave.
  */
-export function mayGoNow(entry: Leaving, situation: Situation): Verdict {
-  const { release, answersFor, limitMs, now } = situation;
-  const { deletionTimestamp } = release.metadata;
-  const { heir } = answersFor(entry) ?? {};
-  const isLeftAtOnce =
-    deletionTimestamp !== undefined && situation.removedHeirs?.has(heir?.uid ?? '') !== true;
-  if (heir !== undefined && (isLeftAtOnce || heir.hasApplied === true))
-    return { is: 'leave', why: `it is handed over to ${heir.name}` };
-  // It is not recorded to whom, so that one cannot be asked.
-  if (entry.handedOver === true && entry.leaving?.wait === undefined)
-    return { is: 'leave', why: 'it is handed over to another Release' };
-  const wait = heir === undefined ? waitOf(entry, situation) : waitForHeir(heir);
-  if (wait === undefined) return { is: 'go' };
-  if (deletionTimestamp === undefined || answersFor(entry) === undefined) return { is: 'wait', wait };
-  const end = Date.parse(deletionTimestamp) + limitMs;
-  if (now < end && limitMs > 0) return { is: 'wait', wait: { ...wait, until: new Date(end).toISOString() } };
-  return wait.until === undefined ? { is: 'leave', why: wait.why } : { is: 'go' };
+export function decideLeaving(entries: readonly LeavingEntry[], snapshot: Snapshot): Decision {
+  const judge = new Judge(entries, snapshot);
+  return {
+    verdicts: new Map(entries.map((entry) => [keyString(entry), judge.verdictOn(entry)])),
+    passwords: judge.passwords.toRecord(),
+  };
 }
+
+/** One verdict can depend on others, such as that of a Secret on that of its workload. */
+class Judge implements Fates {
+  readonly passwords: Passwords;
+  readonly #snapshot: Snapshot;
+  readonly #isDeletion: boolean;
+  readonly #byUid: ReadonlyMap<string | undefined, LeavingEntry>;
+  /** The Releases in their grace, which others may have to wait for. */
+  readonly #needing: readonly LeavingEntry[];
+  readonly #verdicts = new Map<string, Verdict>();
+
+  constructor(entries: readonly LeavingEntry[], snapshot: Snapshot) {
+    this.#snapshot = snapshot;
+    this.#isDeletion = snapshot.release.metadata.deletionTimestamp !== undefined;
+    this.#byUid = new Map(entries.map((entry) => [entry.uid, entry]));
+    this.#needing = entries.filter((entry) => snapshot.storage.get(keyString(entry))?.needs !== undefined);
+    this.passwords = new Passwords(entries, snapshot, this);
+  }
+
+  verdictOn(entry: LeavingEntry): Verdict {
+    const key = keyString(entry);
+    const known = this.#verdicts.get(key);
+    if (known !== undefined) return known;
+    // An object may own the workload that names it. Then neither holds the other.
+    this.#verdicts.set(key, { is: 'go' });
+    const verdict = this.#decide(entry);
+    this.#verdicts.set(key, verdict);
+    return verdict;
+  }
+
+  fateOf(entry: LeavingEntry): Verdict['is'] {
+    return this.#snapshot.spared.has(keyString(entry)) ? 'leave' : this.verdictOn(entry).is;
+  }
+
+  entryAmong(uids: readonly string[]): LeavingEntry | undefined {
+    return uids.flatMap((uid) => this.#byUid.get(uid) ?? [])[0];
+  }
+
+  #decide(entry: LeavingEntry): Verdict {
+    const key = keyString(entry);
+    const heir = this.#staying(
+      entry,
+      ({ renders, awaits }) => renders?.has(key) === true || awaits?.has(entry.uid ?? '') === true,
+    );
+    // What is left to a Release that is deleted too might have no owner afterwards.
+    if (heir !== undefined && (heir.hasApplied === true || (this.#isDeletion && heir.isRemoved !== true)))
+      return { is: 'leave', why: `it is handed over to ${heir.name}`, isWanted: true };
+    // It is not recorded to whom, so that one cannot be asked.
+    if (entry.handedOver === true && entry.leaving?.wait === undefined)
+      return { is: 'leave', why: 'it is handed over to another Release', isWanted: true };
+    const hold: Hold | undefined =
+      heir === undefined
+        ? this.#holdOn(entry)
+        : { wait: waitForHeir(heir), inDeletion: 'leave at the limit' };
+    if (hold !== undefined) return this.#verdictFor(entry, hold, heir !== undefined);
+    const rival = mayHoldData(entry) ? this.#staying(entry, ({ tracks }) => tracks?.has(key)) : undefined;
+    return rival === undefined
+      ? { is: 'go' }
+      : { is: 'leave', why: `${rival.name} takes it over`, isWanted: true };
+  }
+
+  #verdictFor(entry: LeavingEntry, { inDeletion, ...waiting }: Hold, hasHeir: boolean): Verdict {
+    const { release, asked, limitMs, now } = this.#snapshot;
+    const { wait } = waiting;
+    if (!this.#isDeletion || !(hasHeir || asked.has(keyString(entry)))) return { is: 'wait', ...waiting };
+    const end = Date.parse(release.metadata.deletionTimestamp ?? '') + limitMs;
+    if (inDeletion !== 'leave at once' && now < end && limitMs > 0)
+      return { is: 'wait', ...waiting, wait: { ...wait, until: timeOf(end) } };
+    if (inDeletion === 'delete at the limit') return { is: 'go' };
+    const isSetting = !mayHoldData(entry) && (wait.for === 'Workload' || wait.for === 'Claim');
+    return { is: 'leave', why: wait.why, ...(!isSetting && { isWanted: true }) };
+  }
+
+  #holdOn(entry: LeavingEntry): Hold | undefined {
+    const { wait: before } = entry.leaving ?? {};
+    if (before?.for === 'Handover' && !this.#snapshot.asked.has(keyString(entry)))
+      return { wait: before, inDeletion: 'leave at the limit' };
+    const uses = this.#usesOf(entry);
+    const use =
+      uses.find(({ inDeletion }) => inDeletion === 'leave at once') ??
+      uses.find(({ inDeletion }) => inDeletion === 'leave at the limit');
+    // The grace begins when the last workload is done with it, since that removal may be a mistake too.
+    if (use !== undefined) return use;
+    const graceFrom = this.#graceFrom(entry);
+    const hold =
+      this.#grace(entry, graceFrom) ??
+      uses[0] ??
+      this.#need(entry) ??
+      this.#password(entry) ??
+      this.#doubt(entry);
+    return hold && { ...hold, graceFrom };
+  }
+
+  /** What a failed version has added may be its fault, so only a claim stays for its workloads in a rollback or a pin. */
+  #usesOf(entry: LeavingEntry): Hold[] {
+    const { release, manifests, users } = this.#snapshot;
+    if (entry.group !== '' || (entry.leaving?.goesBack === true && !isClaim(entry))) return [];
+    if (isConfirmedDespiteUse(entry, release)) return [];
+    const own = userOf(entry, manifests);
+    if (own !== undefined)
+      return [{ wait: { for: 'Workload', why: namedBy(keyOf(own)) }, inDeletion: 'leave at once' }];
+    const key = keyString(entry);
+    const live = users.flatMap((user) => (user.names.has(key) ? (this.#useBy(user) ?? []) : []));
+    const relative = this.#staying(entry, ({ names }) => names?.has(key));
+    if (relative === undefined) return live;
+    const wait: Wait = { for: 'Workload', why: `the render of ${relative.name} names it`, users: [] };
+    return [
+      ...live,
+      { wait, inDeletion: relative.isRemoved === true ? 'leave at the limit' : 'leave at once' },
+    ];
+  }
+
+  /** A workload that goes in the same prune holds nothing: the order of the deletion waits for it. */
+  #useBy({ key, uids, state, isEnding, isHidden = false, goesWith }: User): Hold | undefined {
+    const own = this.entryAmong(uids);
+    const fate = own && this.fateOf(own);
+    if (fate === 'go') return undefined;
+    const users = [...uids, ...(goesWith ?? [])].slice(0, MAX_USERS);
+    const why =
+      isHidden && own === undefined
+        ? `a ${key.kind} that this Release may not list still names it`
+        : namedBy(key);
+    const isGoing = fate === 'wait' || goesWith !== undefined;
+    return {
+      wait: { for: 'Workload', why: `${why}${isEnding ? ', and is being deleted' : ''}`, users },
+      on: { key, state },
+      inDeletion: isEnding ? 'delete at the limit' : isGoing ? 'leave at the limit' : 'leave at once',
+    };
+  }
+
+  /** @returns undefined if the object gets no grace */
+  #graceFrom(entry: LeavingEntry): string | undefined {
+    const { storage, now } = this.#snapshot;
+    if (this.#isDeletion || !storage.has(keyString(entry))) return undefined;
+    return entry.leaving?.graceFrom ?? timeOf(now);
+  }
+
+  #grace(entry: LeavingEntry, graceFrom: string | undefined): Hold | undefined {
+    const { release, storage, now } = this.#snapshot;
+    const end = Date.parse(graceFrom ?? '') + (storage.get(keyString(entry))?.graceMs ?? 0);
+    // A confirmation is a grace without an end.
+    if (!(now < end) || isConfirmed(entry, release) || needsConfirmation(entry, release)) return undefined;
+    const why = 'it has data, and spec.syncPolicy.prune.grace keeps it in case that it returns';
+    const wait: Wait = { for: 'Grace', why, until: timeOf(end) };
+    return { wait, on: { key: entry }, inDeletion: 'delete at the limit' };
+  }
+
+  #need(entry: LeavingEntry): Hold | undefined {
+    const { storage } = this.#snapshot;
+    const child = this.#needing.find(
+      (one) =>
+        storage.get(keyString(one))?.needs?.has(keyString(entry)) === true && this.fateOf(one) === 'wait',
+    );
+    return child && { wait: waitWith(child), inDeletion: 'leave at the limit' };
+  }
+
+  #password(entry: LeavingEntry): Hold | undefined {
+    const found = isConfirmed(entry, this.#snapshot.release) ? undefined : this.passwords.claimFor(entry);
+    if (found === undefined) return undefined;
+    const why = `${describe(found.key)} stays, and its workload has read this Secret`;
+    return {
+      wait: { for: 'Claim', why },
+      on: { key: found.key },
+      inDeletion: found.fate === 'wait' ? 'leave at the limit' : 'leave at once',
+    };
+  }
+
+  /** No answer is not a no. */
+  #doubt(entry: LeavingEntry): Hold | undefined {
+    const { release, asked, isUrgent = false, limitMs, now } = this.#snapshot;
+    const { wait: before, goesBack = false } = entry.leaving ?? {};
+    const needsUser = needsConfirmation(entry, release) && !isConfirmed(entry, release);
+    const isPatient = needsConfirmation(entry, release) || mayHoldData(entry);
+    const inDeletion = isPatient ? 'leave at the limit' : 'delete at the limit';
+    const confirmation: Wait = { for: 'Confirmation', why: 'spec.syncPolicy.prune.confirm lists its kind' };
+    if (!isPatient && (goesBack || isUrgent)) return undefined;
+    if (!asked.has(keyString(entry))) {
+      if (needsUser && before?.for === 'Confirmation') return { wait: confirmation, inDeletion };
+      const why = 'the other Releases are being asked whether they want it';
+      return {
+        wait: before?.for === 'Answer' ? before : { for: 'Answer', why },
+        isUnasked: true,
+        inDeletion,
+      };
+    }
+    if (isConfirmed(entry, release)) return undefined;
+    const why = firstLines(this.#unknowns(entry), 3).join('; ');
+    if (why === '') return needsUser ? { wait: confirmation, inDeletion } : undefined;
+    if (isPatient) return { wait: { for: 'Answer', why }, inDeletion };
+    const until = (before?.for === 'Answer' ? before.until : undefined) ?? timeOf(now + limitMs);
+    return now < Date.parse(until) ? { wait: { for: 'Answer', why, until }, inDeletion } : undefined;
+  }
+
+  #unknowns(entry: LeavingEntry): string[] {
+    const key = keyString(entry);
+    const silent = this.#relatives(entry, (one) => one.isRemoved !== true && one.silence?.touched.has(key));
+    const lines = silent.map(({ name, silence }) => `${name} may want it, but ${silence?.why ?? ''}`);
+    if (isClaim(entry) && this.#snapshot.unseen.has(entry.namespace))
+      lines.push(`a pod may mount it, but this Release may not list the pods in ${entry.namespace}`);
+    return [...new Set(lines)];
+  }
+
+  /** The first of the relatives, if possible one that no prune is going to delete. */
+  #staying(entry: LeavingEntry, test: (relative: Relative) => boolean | undefined): Relative | undefined {
+    const found = this.#relatives(entry, test);
+    return found.find(({ isRemoved }) => isRemoved !== true) ?? found[0];
+  }
+
+  /** Those whose word counts for the object. */
+  #relatives(entry: LeavingEntry, test: (relative: Relative) => boolean | undefined): Relative[] {
+    return this.#snapshot.relatives.filter(
+      (one) =>
+        test(one) === true &&
+        one.denied?.has(keyString(entry)) !== true &&
+        // What a rollback or a pin takes back is still in the source.
+        !(one.isAsker === true && entry.leaving?.goesBack === true) &&
+        !(one.isAbandoned === true && !mayHoldData(entry)),
+    );
+  }
+}
+
+const timeOf = (ms: number): string => new Date(ms).toISOString();
+const namedBy = (key: ObjectKey): string => `${describe(key)} still names it`;
 
 export function waitForHeir({ name, uid }: Neighbor): Wait {
   return { for: 'Handover', why: `it is handed over to ${name}, which has not applied it yet`, heir: uid };
 }
 
-function waitOf(entry: Leaving, situation: Situation): Wait | undefined {
-  const { release, answersFor, isUrgent = false, limitMs, now } = situation;
-  const { wait: before, goesBack = false } = entry.leaving ?? {};
-  const { silent } = answersFor(entry) ?? {};
-  if (silent === undefined && before?.for === 'Handover') return before;
-  const user = workloadWith(entry, situation);
-  if (user !== undefined) return { for: 'Workload', why: `${describe(keyOf(user))} still names it` };
-  const needsUser = needsConfirmation(entry, release);
-  const isPatient = needsUser || mayHoldData(entry);
-  if (!isPatient && (goesBack || isUrgent)) return undefined;
-  if (silent === undefined)
-    return before ?? { for: 'Answer', why: 'the other Releases are being asked whether they want it' };
-  if (isConfirmed(entry, release)) return undefined;
-  if (silent.length === 0)
-    return needsUser
-      ? { for: 'Confirmation', why: 'spec.syncPolicy.prune.confirm lists its kind' }
-      : undefined;
-  const why = firstLines(
-    [...new Set(silent.map((one) => `${one.name} may want it, but ${one.why}`))],
-    3,
-  ).join('; ');
-  if (isPatient) return { for: 'Answer', why };
-  const until = before?.until ?? new Date(now + limitMs).toISOString();
-  return now < Date.parse(until) ? { for: 'Answer', why, until } : undefined;
-}
-
-/** False if no answer of a neighbor could let the object go now. */
-export function isWorthAsking(entry: Leaving, situation: Pick<Situation, 'release' | 'manifests'>): boolean {
-  const { release } = situation;
-  const { wait } = entry.leaving ?? {};
-  if (entry.handedOver === true) return wait !== undefined;
-  const isUnconfirmed =
-    wait?.for === 'Confirmation' && needsConfirmation(entry, release) && !isConfirmed(entry, release);
-  return (
-    release.metadata.deletionTimestamp !== undefined ||
-    (!isUnconfirmed && workloadWith(entry, situation) === undefined)
-  );
-}
-
-/** The workload that keeps an object. What a failed version has added may be its fault, so only a claim stays in a rollback or a pin. */
-function workloadWith(
-  entry: Leaving,
-  { release, manifests }: Pick<Situation, 'release' | 'manifests'>,
-): KubeObject | undefined {
-  const isKept = entry.leaving?.goesBack !== true || isClaim(entry);
-  return isKept && !isConfirmed(entry, release) ? userOf(entry, manifests) : undefined;
-}
-
-function needsConfirmation({ group, kind }: ObjectKey, { spec }: Situation['release']): boolean {
-  const { confirm = [] } = spec.syncPolicy?.prune ?? {};
-  return confirm.some((name) =>
-    [kind, `${kind}.${group}`].some((own) => own.toLowerCase() === name.toLowerCase()),
-  );
-}
-
-/** What `release prune` writes for an object. It does not count again if the object returns and leaves once more. */
-export function confirmationOf(entry: Leaving): string {
-  return hash('sha256', JSON.stringify([keyString(entry), entry.uid, entry.leaving?.at])).slice(0, 12);
-}
-
-export function isConfirmed(entry: Leaving, { metadata }: Pick<Release, 'metadata'>): boolean {
-  return metadata.annotations?.[PRUNE_CONFIRMED]?.includes(confirmationOf(entry)) === true;
+function waitWith(other: ObjectKey): Wait {
+  return { for: 'Object', why: `${describe(other)} waits, and may need it` };
 }
 
 /** The wait of an object whose deletion would take along one that waits; undefined if there is none. */
@@ -155,5 +298,21 @@ export function waitBeside(key: ObjectKey, waiting: readonly ObjectKey[]): Wait 
         ? isClaim(one)
         : one.group === key.name.slice(key.name.indexOf('.') + 1);
   const first = waiting.find(needs);
-  return first && { for: 'Object', why: `${describe(first)} waits, and may need it` };
+  return first && waitWith(first);
+}
+
+/**
+ * Whether to ask the relatives about an object at once. It is not worth it if the object has waited for something else so far. If that
+ * wait is over, its verdict says `isUnasked`.
+ */
+export function isWorthAsking(
+  entry: LeavingEntry,
+  { release, manifests }: Pick<Snapshot, 'release' | 'manifests'>,
+): boolean {
+  const { wait, goesBack = false } = entry.leaving ?? {};
+  if (entry.handedOver === true) return wait !== undefined;
+  if (release.metadata.deletionTimestamp !== undefined) return true;
+  if ((!goesBack || isClaim(entry)) && userOf(entry, manifests) !== undefined) return false;
+  if (wait?.for === 'Workload') return wait.users?.length === 0;
+  return wait === undefined || wait.for === 'Answer' || wait.for === 'Object';
 }

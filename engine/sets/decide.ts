@@ -1,9 +1,10 @@
-import { ADOPTION_POLICY, SET_LABEL } from '../../api/annotations.ts';
+import { ADOPTION_POLICY, RELEASE_LABEL, RELEASE_NAMESPACE_LABEL, SET_LABEL } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { API_VERSION } from '../../api/group.ts';
 import { labelValue, ownedBy } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
+import { omit } from '../objects/value.ts';
 import { isOfSet, leavingIn, originIn, type Revision, revisionOf, written } from '../revisions/revision.ts';
 import { admitNewcomers, advanceInstalls } from './arrivals.ts';
 import { trackChanges } from './changes.ts';
@@ -55,7 +56,7 @@ const STALE_MS = 5_000;
  *    and to the applications of a new set that are ready in their first wave.
  * 3. The set writes what needs no proof: deleted Releases return, edits are undone, and abandoned content goes back.
  * 4. If nothing of that is left, and the plan no longer fits, the Fleet gets a new one. Only the Fleet spreads content that is not good.
- * 5. An orphan is deleted once the Fleet has marked it, and no other Release may still want its objects.
+ * 5. An orphan is deleted once its grace is over, the Fleet has marked it, and no other Release may still want its objects.
  *
  * The record is stored before any other write, so a controller that is killed at any line leaves a set that the next one continues.
  */
@@ -64,9 +65,15 @@ export function decideSet(situation: SetSituation): SetDecision {
   const { set, revisions, record, now } = scene;
   const generated = latestRevision(scene);
   const conflicts = scene.isFrozen === true ? [] : conflictsOf(scene);
+  const taken = conflicts.length > 0 ? [] : takenOver(scene);
   const next =
-    conflicts.length > 0
-      ? { store: [], releases: [], record, pruning: decidePrune(scene, () => false) }
+    conflicts.length + taken.length > 0
+      ? {
+          store: taken.length > 0 ? [generated] : [],
+          releases: taken,
+          record,
+          pruning: decidePrune(scene, () => false),
+        }
       : set.spec.fleet === undefined
         ? atOnce(scene, generated)
         : inWaves(scene, generated);
@@ -111,14 +118,7 @@ function atOnce(scene: Scene, generated: Revision): Next {
 }
 
 function inWaves(scene: Scene, generated: Revision): Next {
-  const { set, latest, live, isFrozen = false } = scene;
-  const adopted = isFrozen
-    ? []
-    : [...latest.releases.keys()].flatMap((name) => (live.has(name) ? [] : (scene.releases.get(name) ?? [])));
-  if (adopted.length > 0) {
-    const releases = adopted.map((one) => labelled(one, set.metadata.name));
-    return { store: [generated], record: scene.record, releases, pruning: decidePrune(scene, () => false) };
-  }
+  const { isFrozen = false } = scene;
   const learned = learn(scene, openLedger(scene));
   const tracked = isFrozen
     ? learned
@@ -190,10 +190,15 @@ function storedWith({ revisions }: Scene, content: Revision['releases']): Revisi
   return revisions.values().find(({ releases }) => hasSameContents(releases, content));
 }
 
-function conflictsOf({ set, latest, releases, fleet }: SetSituation): string[] {
+function conflictsOf({ set, latest, releases, fleet, offered }: SetSituation): string[] {
   const conflicts = [...latest.releases].flatMap(([name, wanted]) => {
     const live = releases.get(name);
-    if (live === undefined || isOfSet(live, set.metadata.name)) return [];
+    if (
+      live === undefined ||
+      isOfSet(live, set.metadata.name) ||
+      offered?.has(live.metadata.uid ?? '') === true
+    )
+      return [];
     const other = live.metadata.labels?.[SET_LABEL];
     if (other !== undefined)
       return `Release ${name} belongs to the set ${other}: rename it in one of them, or remove its label ${SET_LABEL}`;
@@ -206,10 +211,19 @@ function conflictsOf({ set, latest, releases, fleet }: SetSituation): string[] {
     : conflicts;
 }
 
-/** An adopted Release gets its content later, like any other. */
-function labelled(release: Release, set: string): Release {
-  return {
-    ...release,
-    metadata: { ...release.metadata, labels: { ...release.metadata.labels, [SET_LABEL]: labelValue(set) } },
-  };
+/**
+ * The existing Releases that join the set, with its label. They get their content later, like any other. One that a parent has removed
+ * loses the labels of that parent, which then leaves it alone.
+ */
+function takenOver({ set, latest, live, releases, offered, isFrozen = false }: Scene): Release[] {
+  const joining = isFrozen ? [] : [...latest.releases.keys()].filter((name) => !live.has(name));
+  return joining.flatMap((name) => {
+    const release = releases.get(name);
+    const isOffered = offered?.has(release?.metadata.uid ?? '') === true;
+    if (release === undefined || (set.spec.fleet === undefined && !isOffered)) return [];
+    const { labels: all = {} } = release.metadata;
+    const own = isOffered ? omit(all, RELEASE_LABEL, RELEASE_NAMESPACE_LABEL) : all;
+    const labels = { ...own, [SET_LABEL]: labelValue(set.metadata.name) };
+    return { ...release, metadata: { ...release.metadata, labels } };
+  });
 }

@@ -1,12 +1,14 @@
 import { createHash } from 'node:crypto';
 import { APPROVE_PRUNE, PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import { DEFAULTS, PRUNE_WAIT_MS } from '../../api/limits.ts';
-import { GROUP } from '../../api/group.ts';
+import type { Graces } from '../../api/inventory.ts';
+import { keyOf, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { allowed } from '../fleet/evidence/budget.ts';
 import { asNeighbor } from '../prune/neighbors.ts';
-import { mayGoNow } from '../prune/verdict.ts';
+import { type LeavingEntry, NO_SURROUNDINGS, type Snapshot } from '../prune/snapshot.ts';
+import { decideLeaving, type Verdict } from '../prune/verdict.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { hasClaimed, homeOf, isOtherApplication, siteOf } from './siblings.ts';
 import { nameOf, type Scene } from './situation.ts';
@@ -19,7 +21,9 @@ const MAX_HEIRS = 100;
 export interface Pruning {
   /** Their deletion is recorded in the stored status. */
   deletions: Release[];
-  status: Pick<ReleaseSetStatus, 'prunes' | 'pruneApproval'>;
+  status: Pick<ReleaseSetStatus, 'prunes' | 'pruneApproval' | 'graces'>;
+  /** When the grace ends, by the names of the orphans that wait for that. */
+  inGrace: ReadonlyMap<string, string>;
   /** The orphans that wait for `set approve-prune`. */
   unapproved: ReadonlySet<string>;
   /** For each orphan, the Releases that may take over its objects, and have not said yet whether they do. */
@@ -30,7 +34,7 @@ export interface Pruning {
   closure?: string | undefined;
 }
 
-type Input = Pick<Scene, 'set' | 'latest' | 'members' | 'orphans' | 'now'>;
+type Input = Pick<Scene, 'set' | 'latest' | 'members' | 'orphans' | 'graceMs' | 'now'>;
 
 const BEHIND_OTHERS: ReadonlySet<string> = new Set([
   'WaitingForClusterWave',
@@ -49,9 +53,11 @@ const idOf = ({ metadata: { uid = '' } }: Release): string => uid.slice(0, 13);
 export function decidePrune(input: Input, hasTurn: (orphan: Release) => boolean): Pruning {
   const { set, orphans, now } = input;
   const isOn = set.spec.prune?.orphaned === true;
-  const due = orphans.filter(
+  const removed = orphans.filter(
     (one) => isOn && !isProtected(one) && one.metadata.deletionTimestamp === undefined,
   );
+  const { graces, inGrace } = gracesOf(input, removed);
+  const due = removed.filter((one) => !inGrace.has(nameOf(one)));
   const { recorded, ...limited } = withinLimit(input, due);
   const heirs = heirsOf(input, due);
   const closure = due.length === 0 ? undefined : closureAt(set.spec.fleet?.windows, now.getTime());
@@ -62,8 +68,60 @@ export function decidePrune(input: Input, hasTurn: (orphan: Release) => boolean)
       hasTurn(one) &&
       mayGo(input, one, heirs.get(nameOf(one))),
   );
-  const requeueAt = Math.min(closure?.until ?? Infinity, limited.requeueAt ?? Infinity);
-  return { ...limited, deletions, heirs, closure: closure?.why, requeueAt };
+  const ends = [
+    closure?.until ?? Infinity,
+    limited.requeueAt ?? Infinity,
+    ...inGrace.values().map(Date.parse),
+  ];
+  const status = { ...limited.status, ...(graces.length > 0 && { graces }) };
+  return {
+    ...limited,
+    status,
+    inGrace,
+    deletions,
+    heirs,
+    closure: closure?.why,
+    requeueAt: Math.min(...ends),
+  };
+}
+
+/** An orphan with storage stays in `graces` after its wait too, or that would begin again. */
+function gracesOf(input: Input, removed: readonly Release[]): Pick<Pruning, 'inGrace'> & { graces: Graces } {
+  const { set, graceMs, now } = input;
+  const known = new Map(set.status?.graces?.map(({ uid, since }) => [uid, since]));
+  const [graces, inGrace]: [Graces, Map<string, string>] = [[], new Map()];
+  for (const orphan of removed) {
+    const { uid = '' } = orphan.metadata;
+    const ms = graceMs?.get(nameOf(orphan)) ?? 0;
+    if (ms === 0) continue;
+    const since = known.get(uid) ?? now.toISOString();
+    const entry = entryInGrace(orphan, since);
+    const verdict = verdictOn(
+      input,
+      { orphan, entry },
+      { storage: new Map([[keyString(entry), { graceMs: ms }]]) },
+    );
+    graces.push({ uid, since });
+    if (verdict?.is === 'wait') inGrace.set(nameOf(orphan), verdict.wait.until ?? '');
+  }
+  return { graces, inGrace };
+}
+
+/** A set has no inventory. So `release prune` confirms this entry on the Release itself. */
+export function entryInGrace(orphan: Release, since: string): LeavingEntry {
+  return { ...keyOf(orphan), uid: orphan.metadata.uid ?? '', leaving: { at: since, graceFrom: since } };
+}
+
+function verdictOn(
+  { now }: Input,
+  { orphan, entry }: { orphan: Release; entry: LeavingEntry },
+  known: Partial<Snapshot>,
+): Verdict | undefined {
+  const key = keyString(entry);
+  return decideLeaving([entry], {
+    ...{ ...NO_SURROUNDINGS, release: { metadata: orphan.metadata, spec: {} }, manifests: [], relatives: [] },
+    ...{ asked: new Set([key]), limitMs: PRUNE_WAIT_MS, now: now.getTime(), ...known },
+  }).verdicts.get(key);
 }
 
 /**
@@ -144,22 +202,13 @@ function heirsOf(
   );
 }
 
-function mayGo(
-  { set: { metadata }, latest, now }: Input,
-  orphan: Release,
-  heirs: readonly string[] = [],
-): boolean {
-  const silent = heirs
-    .flatMap((name) => latest.releases.get(name) ?? [])
-    .map((one) => ({ ...asNeighbor(one, orphan), why: 'its turn has not come' }));
-  const key = { group: GROUP, kind: 'Release', namespace: metadata.namespace ?? '', name: nameOf(orphan) };
-  const situation = {
-    release: { metadata: { name: metadata.name }, spec: {} },
-    manifests: [],
-    limitMs: PRUNE_WAIT_MS,
-    now: now.getTime(),
-  };
-  return mayGoNow(key, { ...situation, answersFor: () => ({ silent }) }).is === 'go';
+function mayGo(input: Input, orphan: Release, heirs: readonly string[] = []): boolean {
+  const entry = keyOf(orphan);
+  const silence = { why: 'its turn has not come', touched: new Set([keyString(entry)]) };
+  const relatives = heirs
+    .flatMap((name) => input.latest.releases.get(name) ?? [])
+    .map((one) => ({ ...asNeighbor(one, orphan), silence }));
+  return verdictOn(input, { orphan, entry }, { relatives })?.is === 'go';
 }
 
 /** Whether the set, and not a user, has deleted a member. */

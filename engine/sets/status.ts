@@ -5,6 +5,7 @@ import type { Release } from '../../api/release.ts';
 import type { ApplicationRow, ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, count } from '../../api/text.ts';
 import { conditionOf, timestamp, withCondition } from '../status/conditions.ts';
+import { withoutMs } from '../status/unpruned.ts';
 import { withCommits } from './commits.ts';
 import type { SetDecision } from './decide.ts';
 import { digestOf, revisionNameOf } from '../revisions/revision.ts';
@@ -118,7 +119,12 @@ function verdictOf(decision: SetDecision, summary: Summary): Verdict {
     return ['Conflict', [...firstLines(conflicts, NAMED), 'nothing is written or deleted'].join('\n')];
   const own = fleet !== undefined && isOwnFleet(fleet, set) ? fleet : undefined;
   const approval = approvalText(decision);
-  const notes = [...waitingText(applications), ...heldText(decision, orphaned), ...approval];
+  const notes = [
+    ...waitingText(applications),
+    ...heldText(decision, orphaned),
+    ...graceText(decision),
+    ...approval,
+  ];
   const says = (...lines: string[]): string => [...lines, ...notes].join('\n');
   const stopped = stoppedText(decision.fleet === undefined ? own : undefined, applications);
   if (stopped.length > 0)
@@ -180,6 +186,16 @@ function heldText({ pruning: { heirs, closure } }: SetDecision, orphaned: readon
     : [
         `no longer generated: ${named(orphaned)}, not deleted before ${before}; delete one that is in the way yourself`,
       ];
+}
+
+function graceText({ pruning: { inGrace }, scene: { set } }: SetDecision): string[] {
+  const { namespace = '' } = set.metadata;
+  return firstLines(
+    [...inGrace].sort(([a], [b]) => (a < b ? -1 : 1)),
+    NAMED,
+    ([name, end]) =>
+      `${name} is no longer generated, and has storage, so it stays until ${withoutMs(end)}; to end that: kubectl convoy release prune ${name} -n ${namespace}`,
+  );
 }
 
 function approvalText({ pruning, scene: { set, latest } }: SetDecision): string[] {

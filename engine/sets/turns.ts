@@ -1,5 +1,6 @@
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
+import { withoutMs } from '../status/unpruned.ts';
 import { dependenciesOf } from '../waves/dependencies.ts';
 import { affectedIn } from './changes.ts';
 import { accountFor, firstWaveOf, wavesOf } from './firstWave.ts';
@@ -137,6 +138,8 @@ function deletable(
     const name = nameOf(orphan);
     if (!exists(orphan)) return undefined;
     if (isProtected(orphan)) return `${name} is pinned, suspended or protected`;
+    const end = pruning.inGrace.get(name);
+    if (end !== undefined) return `${name} has storage, and its grace lasts until ${withoutMs(end)}`;
     if (pruning.unapproved.has(name)) return 'it needs an approval';
     const heir = pruning.heirs.get(name)?.find((one) => !updated.has(one));
     return heir && `${heir} may take over objects of ${name}`;

@@ -81,3 +81,6 @@ export class SourceError extends Error {
     this.retryAfterMs = options.retryAfterMs;
   }
 }
+
+/** The server has answered that the branch or tag does not exist. */
+export class MissingRef extends SourceError {}

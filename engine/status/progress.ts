@@ -113,6 +113,8 @@ interface OfUnapplied {
 
 /** Added when the status is written. */
 interface OfEnding {
+  /** See `status.removedBy`. */
+  removedBy?: string | undefined;
   /** Why the reconcile ended early. */
   stop?: Stop | undefined;
   /** What Ready says while the reconcile continues; absent at its end, when the other conditions decide. */

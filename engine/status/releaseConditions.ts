@@ -11,7 +11,7 @@ import { ignoredGates } from '../waves/waits.ts';
 import { waitsForHealth } from '../hooks/sync.ts';
 import { isOver, summaryOf } from '../summary/standing.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
-import { unprunedLines } from './unpruned.ts';
+import { removalLines, unprunedLines } from './unpruned.ts';
 import { conditionOf, driftIn, type Observation, withCondition } from './conditions.ts';
 import type { Progress } from './progress.ts';
 import { newTypesNote } from './chartStatus.ts';
@@ -77,6 +77,7 @@ export function appliedObservation(
   const what = [
     whatIsApplied(applied.plan, spec),
     ...notRestored,
+    ...removalLines({ metadata, status }),
     ...(chart ? newTypesNote(chart, metadata) : []),
   ].join('\n');
   if (applied.by === 'Before' || status.pin === undefined)

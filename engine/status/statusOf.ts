@@ -11,7 +11,7 @@ import type {
 } from '../../api/release.ts';
 import type { HookRecord } from '../hooks/sync.ts';
 import { defined } from '../objects/value.ts';
-import { unprunedOf } from './unpruned.ts';
+import { gracesIn, unprunedOf } from './unpruned.ts';
 import { isDiscredited, probationOf } from '../rollout/probation.ts';
 import { rendersToKeep } from '../rollout/renders.ts';
 import type { Rollout } from '../rollout/rollout.ts';
@@ -72,6 +72,8 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     removedReleases: removedOf(before, progress),
     replaced: replacedOf(before, progress, now),
     unpruned: progress.waiting === undefined ? before.unpruned : unprunedOf(progress.waiting),
+    graces: progress.waiting === undefined ? before.graces : gracesIn(progress.waiting),
+    removedBy: 'removedBy' in progress ? progress.removedBy : before.removedBy,
     sync: requests.sync,
     inventory,
     ...(progress.hooks === undefined ? {} : hooksOf(progress.hooks)),

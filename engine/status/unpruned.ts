@@ -1,8 +1,9 @@
-import type { InventoryEntry } from '../../api/inventory.ts';
+import type { Graces, InventoryEntry } from '../../api/inventory.ts';
 import { MAX_UNPRUNED } from '../../api/limits.ts';
 import { describe } from '../../api/object.ts';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
+import { isRelease } from '../plan/deletion.ts';
 
 export type Unpruned = NonNullable<ReleaseStatus['unpruned']>;
 
@@ -16,9 +17,23 @@ export function unprunedOf(entries: readonly InventoryEntry[]): Unpruned | undef
   return all.length === 0 ? undefined : { count: all.length, objects: all.slice(0, MAX_UNPRUNED) };
 }
 
+/** `status.graces` of a parent. */
+export function gracesIn(waiting: readonly InventoryEntry[]): Graces | undefined {
+  const graces = waiting
+    .filter(isRelease)
+    .flatMap(({ uid = '', leaving: { graceFrom: since } = {} }) =>
+      since === undefined ? [] : { uid, since },
+    );
+  return graces.length === 0 ? undefined : graces;
+}
+
 /** Whether `release prune` without names deletes the object. */
 export function waitsForUser(wait: { for: string } | undefined): boolean {
-  return wait?.for === 'Answer' || wait?.for === 'Confirmation';
+  return ['Answer', 'Confirmation', 'Grace', 'Claim'].includes(wait?.for ?? '');
+}
+
+export function withoutMs(time: string): string {
+  return time.replace(/\.\d+/, '');
 }
 
 /** A line for each object that waits, and the command that ends the wait. */
@@ -31,9 +46,21 @@ export function unprunedLines({
   return [
     ...objects.map(
       ({ object, why, until }) =>
-        `${object} waits${until === undefined ? '' : ` until ${until.replace(/\.\d+/, '')}`}: ${why}`,
+        `${object} waits${until === undefined ? '' : ` until ${withoutMs(until)}`}: ${why}`,
     ),
     ...(total > objects.length ? [`and ${count(total - objects.length, 'more object')}`] : []),
     ...(objects.some(waitsForUser) ? [`if nobody needs them, delete them now: ${command}`] : []),
+  ];
+}
+
+/** Says that a Release only runs until its grace is over. */
+export function removalLines({
+  metadata: { name, namespace = '' },
+  status,
+}: Pick<Release, 'metadata' | 'status'>): string[] {
+  if (status?.removedBy === undefined) return [];
+  return [
+    `${status.removedBy} has removed this Release, so its last version keeps running until its grace is over`,
+    `if nobody needs its data, delete it now: kubectl delete release ${name} -n ${namespace}`,
   ];
 }

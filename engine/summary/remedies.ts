@@ -216,7 +216,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
       : [
           'The Release is deleted automatically when the objects listed above are gone.',
           hasWaitingObjects
-            ? 'When their wait ends, data and unconfirmed objects stay on the cluster, and the others are deleted.'
+            ? 'When their wait ends, data, unconfirmed objects and those in use stay on the cluster, and the others are deleted.'
             : 'A finalizer is removed by the controller that owns it. Check that this controller is running.',
           ...(cluster === undefined
             ? []

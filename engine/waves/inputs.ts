@@ -17,19 +17,19 @@ export function sourceInputs(
 ): Record<string, string> {
   const entry = (from: Source | undefined, read: Partial<Revised> | undefined): [string, string][] => {
     if (from === undefined || from.inline !== undefined || read?.revision === undefined) return [];
-    return [[nameOf(from), read.revision]];
+    return [[inputNameOf(from), read.revision]];
   };
   return Object.fromEntries([...entry(source, own), ...entry(content?.helm?.valuesSource, values)]);
 }
 
-function nameOf(source: Source): string {
+export function inputNameOf(source: Source): string {
   return `source/${hash('sha256', canonicalJson(source)).slice(0, 16)}`;
 }
 
 /** The inputs under the names by which Releases compare them: a source is the same however it is reached. */
 export function comparable({ source, content }: ReleaseSpec, inputs: Inputs): Inputs {
   const sources = [source, content?.helm?.valuesSource].filter((one) => one !== undefined);
-  const named = new Map(sources.filter(hasAddress).map((one) => [nameOf(one), one]));
+  const named = new Map(sources.filter(hasAddress).map((one) => [inputNameOf(one), one]));
   return Object.fromEntries(
     Object.entries(inputs).map(([name, version]) => {
       const from = named.get(name);

@@ -176,6 +176,11 @@ spec:
                           goesBack:
                             type: boolean
                             description: If true, a rollback or a pin has removed it.
+                          graceFrom:
+                            type: string
+                            description: When its grace began. Any Release may take it from then on.
+                            format: date-time
+                            maxLength: 64
                           wait:
                             type: object
                             required:
@@ -190,7 +195,9 @@ spec:
                                   - Confirmation
                                   - Workload
                                   - Object
-                                description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, or another Object that waits."
+                                  - Grace
+                                  - Claim
+                                description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, another Object that waits, the end of its Grace, or a Claim whose workload has read it."
                               why:
                                 type: string
                                 description: The reason, for people.
@@ -200,6 +207,15 @@ spec:
                                 description: When the wait ends by itself. If absent, it has no limit.
                                 format: date-time
                                 maxLength: 64
+                              users:
+                                type: array
+                                items:
+                                  type: string
+                                  description: A UID.
+                                  maxLength: 128
+                                description: UIDs of the live workload that names it, and of the Releases that this would be deleted with.
+                                maxItems: 16
+                                x-kubernetes-list-type: atomic
                               heir:
                                 type: string
                                 description: UID of the Release that wants the object.

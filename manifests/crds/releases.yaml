@@ -2145,6 +2145,14 @@ spec:
                           description: Kinds whose objects are deleted only after `kubectl convoy release prune`, also when the Release is deleted.
                           maxItems: 64
                           x-kubernetes-list-type: atomic
+                        grace:
+                          type: string
+                          description: "How long storage that has left the render waits before it is deleted. A parent or set waits as long before it deletes a Release with storage. Default: 0s."
+                          pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: duration(self) <= duration('8760h')
+                              message: must be 8760h or shorter, for example 24h
                         after:
                           type: string
                           enum:
@@ -3240,6 +3248,31 @@ spec:
                   description: "While it waits for other Releases: UIDs of the Releases that it is going to prune. Others may take their objects."
                   maxItems: 5000
                   x-kubernetes-list-type: atomic
+                graces:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - uid
+                      - since
+                    properties:
+                      uid:
+                        type: string
+                        description: Its UID.
+                        maxLength: 128
+                      since:
+                        type: string
+                        description: When the grace began.
+                        format: date-time
+                        maxLength: 64
+                    description: One Release.
+                  description: The Releases that it has removed, and that wait for their grace. They keep running, and others may take their objects.
+                  maxItems: 10000
+                  x-kubernetes-list-type: atomic
+                removedBy:
+                  type: string
+                  description: Set while the last version stands in for the source, because this parent or set has removed the Release and waits for its grace.
+                  maxLength: 512
                 replaced:
                   type: object
                   required:
@@ -3289,7 +3322,9 @@ spec:
                               - Confirmation
                               - Workload
                               - Object
-                            description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, or another Object that waits."
+                              - Grace
+                              - Claim
+                            description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, another Object that waits, the end of its Grace, or a Claim whose workload has read it."
                           why:
                             type: string
                             description: The reason, for people.
@@ -3299,6 +3334,15 @@ spec:
                             description: When the wait ends by itself. If absent, it has no limit.
                             format: date-time
                             maxLength: 64
+                          users:
+                            type: array
+                            items:
+                              type: string
+                              description: A UID.
+                              maxLength: 128
+                            description: UIDs of the live workload that names it, and of the Releases that this would be deleted with.
+                            maxItems: 16
+                            x-kubernetes-list-type: atomic
                         description: One object.
                       description: The first of them.
                       maxItems: 20

@@ -1136,6 +1136,27 @@ spec:
                   description: The deletions of the last hour. They are recorded before they are made.
                   maxItems: 10000
                   x-kubernetes-list-type: atomic
+                graces:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - uid
+                      - since
+                    properties:
+                      uid:
+                        type: string
+                        description: Its UID.
+                        maxLength: 128
+                      since:
+                        type: string
+                        description: When the grace began.
+                        format: date-time
+                        maxLength: 64
+                    description: One Release.
+                  description: The Releases that it has removed, and that wait for their grace. They keep running, and others may take their objects.
+                  maxItems: 10000
+                  x-kubernetes-list-type: atomic
                 commits:
                   type: array
                   items:

@@ -4,6 +4,7 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { count, firstLines } from '../../api/text.ts';
+import { Lineage } from '../../apply/live/lineage.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { followReleases } from '../../client/session/follow.ts';
@@ -13,7 +14,9 @@ import type { Session } from '../../client/session/session.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { printable } from '../../client/text/text.ts';
 import { unprunedLines, waitsForUser } from '../../engine/status/unpruned.ts';
-import { confirmationOf, isConfirmed } from '../../engine/prune/verdict.ts';
+import { confirmationOf, isConfirmed, isConfirmedDespiteUse } from '../../engine/prune/confirmation.ts';
+import { removalsIn } from '../../engine/prune/removal.ts';
+import { entryInGrace } from '../../engine/sets/prune.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { warnTo } from '../cli/io.ts';
 import { textOf } from '../../client/lines/text.ts';
@@ -34,6 +37,7 @@ export const releasePrune: Command = (call) =>
       });
     const chosen = choose(release, entries, call.words);
     if (chosen.length === 0) {
+      if (await endOwnGrace(call, session, release)) return 0;
       call.io.stdout.write(
         textOf([
           `No object of ${titleOf(release)} waits for this command.`,
@@ -48,14 +52,14 @@ export const releasePrune: Command = (call) =>
       { releases: [release], written: entries.map(entryKey), deleted: chosen.map(entryKey) },
       async (run) => {
         const all = entries.filter((entry) => chosen.includes(entry) || isConfirmed(entry, release));
-        // The webhook does not see a Release that is being deleted, and --local has none.
-        const annotations = {
-          [PRUNE_CONFIRMED]: all.map(confirmationOf).join(),
-          [PRUNE_CONFIRMED_BY]: await userOf(session.client),
-        };
-        const patch = { metadata: { uid: release.metadata.uid, annotations } };
+        const despiteUse = (entry: InventoryEntry): boolean =>
+          (call.words.length > 0 && chosen.includes(entry)) || isConfirmedDespiteUse(entry, release);
         run.start([
-          await session.client.patch<Release>(RESOURCES.Release, release.metadata, { type: 'merge', patch }),
+          await confirm(
+            session,
+            release,
+            all.map((entry) => confirmationOf(entry, despiteUse(entry))),
+          ),
         ]);
         call.io.stdout.write(
           textOf([
@@ -68,6 +72,45 @@ export const releasePrune: Command = (call) =>
       },
     );
   });
+
+async function confirm(
+  session: Session,
+  release: Release,
+  confirmations: readonly string[],
+): Promise<Release> {
+  // The webhook does not see a Release that is being deleted, and --local has none.
+  const annotations = {
+    [PRUNE_CONFIRMED]: confirmations.join(),
+    [PRUNE_CONFIRMED_BY]: await userOf(session.client),
+  };
+  const patch = { metadata: { uid: release.metadata.uid, annotations } };
+  return await session.client.patch<Release>(RESOURCES.Release, release.metadata, { type: 'merge', patch });
+}
+
+/**
+ * Ends the grace of a Release that its set has removed.
+ * @returns false if the Release is not in a grace
+ * @throws CliProblem if another Release has to be named for that
+ */
+async function endOwnGrace({ io }: Invocation, session: Session, release: Release): Promise<boolean> {
+  const line = await new Lineage(session.client).lineOf(release);
+  const { parent, child } = removalsIn(line).find(({ isInGrace }) => isInGrace === true) ?? {};
+  if (parent === undefined || child === undefined) return false;
+  const { since } = parent.status?.graces?.find(({ uid }) => uid === release.metadata.uid) ?? {};
+  if (parent.kind === 'Release' || since === undefined) {
+    const [{ name, namespace = '' }, object] =
+      parent.kind === 'Release' ? [parent.metadata, ` release/${child.metadata.name}`] : [child.metadata, ''];
+    throw new CliProblem(`no object of ${titleOf(release)} waits, but the Release itself does`, {
+      why: [`the ${parent.kind} ${parent.metadata.name} waits for the grace of ${child.metadata.name}`],
+      hints: [`kubectl convoy release prune ${name}${object} -n ${namespace}`],
+    });
+  }
+  await confirm(session, release, [confirmationOf(entryInGrace(release, since), false)]);
+  io.stdout.write(
+    textOf([`The grace of ${titleOf(release)} is over: the set ${parent.metadata.name} may now delete it.`]),
+  );
+  return true;
+}
 
 function titleOf({ metadata: { name, namespace = '' } }: Release): string {
   return `Release ${name} in ${namespace}`;
@@ -111,7 +154,7 @@ function refuseSuspended(release: Release): void {
 }
 
 async function untilPruned(
-  { io, name = '' }: Invocation,
+  { io, name = '', words }: Invocation,
   session: Session,
   { bell, signal, controller }: Run,
   chosen: readonly InventoryEntry[],
@@ -136,12 +179,17 @@ async function untilPruned(
       if (release === undefined || (left.length === 0 && !isShown)) return;
       refuseKept(
         release,
-        left.filter(
-          ({ leaving }) =>
-            leaving === undefined || leaving.wait?.for === 'Handover' || leaving.wait?.for === 'Object',
-        ),
+        left.filter((entry) => staysAnyway(entry, words.length > 0)),
       );
       await followed.changed();
     }
   });
+}
+
+/** A workload may have begun to name an object while that waited for something else. */
+function staysAnyway({ leaving }: InventoryEntry, isNamed: boolean): boolean {
+  const what = leaving?.wait?.for;
+  return (
+    leaving === undefined || what === 'Handover' || what === 'Object' || (what === 'Workload' && !isNamed)
+  );
 }

@@ -3,7 +3,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import type { Release } from '../../api/release.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
+import { MissingRef, SourceError } from '../../engine/source/fetched.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { newest } from '../../engine/source/semver.ts';
 import { ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
@@ -169,7 +169,7 @@ class GitFetch {
     const advice = SHORT_COMMIT.test(tag ?? '')
       ? 'if that is a commit, name it in spec.source.git.branch'
       : 'correct spec.source.git, or push it';
-    throw new SourceError(`${url} has no ${wanted}: ${advice}`);
+    throw new MissingRef(`${url} has no ${wanted}: ${advice}`);
   }
 
   /** No server completes an id, so the history is fetched once, without files if the server can leave them out. */
@@ -183,7 +183,7 @@ class GitFetch {
     searched.set(search, found);
     const [commit, other] = found;
     if (commit === undefined)
-      throw new SourceError(
+      throw new MissingRef(
         `${url} has no branch, tag or commit ${name}: correct spec.source.git, or push it`,
       );
     if (other !== undefined)

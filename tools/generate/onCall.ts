@@ -108,6 +108,35 @@ const OF_RELEASES = REASONS.map((reason): Reason => ({
   otherwise: CONSEQUENCES[reason] + (ENDS_REQUEST.has(reason) ? IN_MANUAL_MODE : ''),
 }));
 
+/** The reason of the condition Pruned, which a ready Release can have. */
+const PRUNE_WAITING: Reason = {
+  path: 'PruneWaiting',
+  reason: 'PruneWaiting',
+  meaning:
+    'objects have left the render, and Convoy does not delete them yet. Nothing has failed, and the Release can be ready',
+  check: 'kubectl convoy release why shop -n apps',
+  fix: [
+    'If the removal was a mistake, revert it. The Release then continues with the same objects.',
+    'If nobody needs the objects, delete them now. This cannot be undone:',
+    'kubectl convoy release prune shop -n apps',
+  ],
+  more: `That command deletes nothing that another Release wants, or that a workload names. Each line of the message says what its object waits for:
+
+| the line says | what to do |
+|---|---|
+| \`prune.grace\` keeps it | Nothing. It is deleted at the time in the line. |
+| \`prune.confirm\` lists its kind | Run the command. |
+| a claim stays, and its workload has read this Secret | If you no longer need the data, delete the claim. The Secret then goes too. |
+| a workload or render names it | Add the object to the source of a Release, or remove it from the workload. To delete it anyway, name it: \`release prune shop secret/login\`. |
+| a Release may want it | Fix that Release, so that it can answer. |
+| it is handed over | Find out why the other Release does not apply it: \`release why\`. |
+| another object waits, and may need it | See the line of that object. |
+
+See also [prune and deletion](../reference/deletion.md).`,
+  otherwise:
+    'An object with a time in its line is deleted then. The others stay until their reason is gone. Later versions are applied as usual.',
+};
+
 /** A Cluster has some reasons that a Release has, too. */
 const OF_CLUSTERS = keysOf(CLUSTER_CONSEQUENCES).map((reason): Reason => ({
   path: `cluster/${reason}`,
@@ -139,7 +168,7 @@ function keysOf<T extends string>(table: Readonly<Record<T, unknown>>): T[] {
 export function onCallPages(): [path: string, text: string][] {
   return [
     [`${FOLDER}/README.md`, overview()],
-    ...[...OF_RELEASES, ...OF_CLUSTERS, ...OF_RULE_SETS].map((reason): [string, string] => [
+    ...[...OF_RELEASES, PRUNE_WAITING, ...OF_CLUSTERS, ...OF_RULE_SETS].map((reason): [string, string] => [
       `${FOLDER}/${reason.path}.md`,
       pageOf(reason),
     ]),
@@ -155,7 +184,7 @@ function overview(): string {
     kubectl convoy release why shop -n apps
 
 This says what the Release waits for, and what to do. Its first line names the reason, which has a page here.
-See also: [a Cluster is not connected](#a-cluster-is-not-connected), [a health rule does not work](#a-health-rule-does-not-work),
+See also: [objects wait for their prune](PruneWaiting.md), [a Cluster is not connected](#a-cluster-is-not-connected), [a health rule does not work](#a-health-rule-does-not-work),
 [the rollout of a fleet is paused](../operation/fleet-paused.md), [waiting in a pipeline](#in-a-pipeline).
 
 ${WHY}

@@ -21,7 +21,8 @@ export async function handOver(
 ): Promise<Findings<'inventory' | 'writeAt'>> {
   const { services, release } = run;
   const { inventory, plan } = current;
-  const heirs = services.heirs.waitingFor(release, { onlyStopped: true });
+  const waiting = services.heirs.waitingFor(release, { onlyStopped: true });
+  const heirs = new Map(waiting.flatMap((heir) => Array.from(heir.awaits, (uid) => [uid, heir] as const)));
   const redundant = heirs.size === 0 ? [] : redundantEntries(inventory, plan);
   const moving = redundant.filter(({ uid = '', handedOver }) => heirs.has(uid) && handedOver !== true);
   if (moving.length === 0) return {};

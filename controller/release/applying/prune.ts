@@ -12,7 +12,7 @@ import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
 import type { Obstacle } from '../../waves/deleter.ts';
-import { markLeaving, verdictsFor } from '../asking/verdicts.ts';
+import { deciderFor, markLeaving } from '../asking/verdicts.ts';
 
 /** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
 const WAIT_MS = 10_000;
@@ -67,20 +67,21 @@ export async function pruneEntries(
   );
   // Such a Namespace stays listed, and would cost a question in each reconcile.
   const due = given.filter(
-    (entry) => !inUse.includes(entry) || entry.leaving?.wait !== undefined || wanted.has(entry.uid ?? ''),
+    (entry) =>
+      !inUse.includes(entry) ||
+      entry.leaving?.wait !== undefined ||
+      wanted.some(({ awaits }) => awaits.has(entry.uid ?? '')),
   );
   if (due.length === 0) return undefined;
-  const entries = markLeaving(run, inventory, due, current);
-  return await deleteObjects(run, {
-    cause: 'Prune',
+  const removed = {
     inventory,
-    entries,
-    verdicts: await verdictsFor(run, entries, { current, isUrgent }),
+    entries: markLeaving(run, inventory, due, current),
     manifests: objects.map(({ object }) => object),
     later,
-    waitMs: WAIT_MS,
     goingBack: purpose === 'Sync' ? undefined : purpose,
-  });
+  };
+  const decide = await deciderFor(run, removed, { current, isUrgent });
+  return await deleteObjects(run, { ...removed, cause: 'Prune', decide, waitMs: WAIT_MS });
 }
 
 /** In manual mode, a sync request has allowed the prune of what waits, so that goes on without another one. */

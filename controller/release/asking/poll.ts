@@ -11,13 +11,19 @@ import {
   isSettled,
   type Maker,
   sharesRepository,
+  sourcesOf,
 } from '../../../engine/prune/neighbors.ts';
+import { type Link, removalsIn } from '../../../engine/prune/removal.ts';
+import type { Wishes } from '../../../engine/prune/wishes.ts';
 import { digestOf, isOfSet, revisionNameOf } from '../../../engine/revisions/revision.ts';
 import { hasPruned } from '../../../engine/sets/prune.ts';
 import { withoutTwins } from '../../../engine/sets/siblings.ts';
+import { MissingRef } from '../../../engine/source/fetched.ts';
+import { conditionOf } from '../../../engine/status/conditions.ts';
+import { inputNameOf } from '../../../engine/waves/inputs.ts';
 import { HOME } from '../../run/services.ts';
 import type { ReleaseRun } from '../../run/run.ts';
-import type { Reader, Wishes } from './reader.ts';
+import type { Reader } from './reader.ts';
 
 export interface Silence {
   /** Why it cannot answer. */
@@ -28,11 +34,15 @@ export interface Silence {
   coming?: readonly KubeObject[];
   /** It cannot be rendered, and has made Releases before. */
   isMaker?: boolean;
+  /** The branch or tag that it has followed is gone, so nothing can have moved to it. */
+  isClosed?: boolean;
 }
 
 /** What one Release or set has said. */
 export type Reply = { from: Maker } & (
   | { wants: Wishes }
+  /** It has applied its source, and so wants no object of another Release. */
+  | Pick<Wishes, 'names'>
   /** It makes the Release that is being deleted again. */
   | { wantsAll: true }
   | Silence
@@ -53,6 +63,7 @@ const AT_ONCE = 4;
 /** Parents make Releases during a round. Among thousands, one is always new. */
 const PASSES = 5;
 const NOT_RENDERED = 'it cannot be rendered';
+const NOT_APPLIED = 'it has Releases that it has not applied yet';
 
 /**
  * Collects what the neighbors of a Release want. It reads their sources itself, so that no answer waits for a reconcile, a prune or
@@ -67,6 +78,8 @@ export class Poll {
   #sets: readonly ReleaseSet[] = [];
   /** By UID. Undefined for a Release that cannot be rendered; absent for one that has applied its source. */
   readonly #wishes = new Map<string | undefined, Wishes | undefined>();
+  /** UIDs of those whose branch is gone. */
+  readonly #closed = new Set<string | undefined>();
 
   constructor(run: ReleaseRun, reader: Reader, options: PollOptions) {
     this.#run = run;
@@ -87,6 +100,7 @@ export class Poll {
       const due = near.filter((one): one is Release => !isReleaseSet(one) && !asked.has(idOf(one)));
       if (due.length === 0) break;
       for (const one of due) asked.add(idOf(one));
+      this.#reader.files.peers = due;
       const isAlone = !near.some((one) => !this.#isAsker(one) && sharesRepository(one, this.#run.release));
       await pMap(due, (other) => this.#read(other, isAlone), { concurrency: AT_ONCE });
     }
@@ -98,20 +112,19 @@ export class Poll {
   }
 
   /** Whether the Release or set that has made this one no longer does so, nor any other. It then wants nothing. */
-  async isDropped(child: Maker): Promise<boolean> {
-    const line = [child, ...this.families.ancestorsOf(child)];
+  async isDropped(first: Maker): Promise<boolean> {
     const lists = (children: readonly KubeObject[] | undefined, one: Maker): boolean | undefined =>
       children?.some((listed) => listed.kind === one.kind && storeKey(listed) === storeKey(one));
-    for (const [index, one] of line.entries()) {
-      const parent = line[index + 1];
-      if (parent === undefined) return false;
+    const line: Link[] = [];
+    for (const parent of this.families.ancestorsOf(first)) {
+      const child = line.at(-1)?.parent ?? first;
       const isListed =
-        parent.metadata.deletionTimestamp === undefined && lists(await this.#childrenOf(parent), one);
+        parent.metadata.deletionTimestamp === undefined && lists(await this.#childrenOf(parent), child);
       const others = [...this.#wishes].filter(([uid]) => uid !== parent.metadata.uid);
-      if (others.some(([, wishes]) => lists(wishes?.children, one) === true)) return false;
-      if (isListed === false) return true;
+      const isKept = others.some(([, wishes]) => lists(wishes?.children, child) === true);
+      line.push({ child, parent, hasLeft: isListed === false, isKept });
     }
-    return false;
+    return removalsIn(line).length > 0;
   }
 
   /** Whether a Release has a render that it has not applied completely. It may bring the rights of its children. */
@@ -180,6 +193,7 @@ export class Poll {
     } catch (error) {
       this.#reader.unlessSilent(error);
       this.#wishes.set(uid, undefined);
+      if (hasLostRef(other, error)) this.#closed.add(uid);
     }
   }
 
@@ -187,9 +201,13 @@ export class Poll {
   #ofRelease(from: Release, isMaker: boolean): Reply[] {
     const { release } = this.#run;
     const wishes = this.#wishes.get(from.metadata.uid);
+    if (!this.#wishes.has(from.metadata.uid)) {
+      const known = this.#hasTarget(from) ? this.#run.services.wishes.get(from) : undefined;
+      return known === undefined ? [] : [{ from, names: known.wishes.names }];
+    }
     if (wishes === undefined)
-      return this.#wishes.has(from.metadata.uid) && (isMaker || this.#hasTarget(from))
-        ? [{ from, silence: NOT_RENDERED, isMaker }]
+      return isMaker || this.#hasTarget(from)
+        ? [{ from, silence: NOT_RENDERED, isMaker, isClosed: this.#closed.has(from.metadata.uid) }]
         : [];
     const replies: Reply[] = this.#hasTarget(from) ? [{ from, wants: wishes }] : [];
     if (this.#run.services.others.targetOf(from) !== HOME || this.#run.services.command !== undefined)
@@ -209,8 +227,18 @@ export class Poll {
       (!isApplied || (lastAttempted?.at ?? '') >= deletionTimestamp)
     )
       return [{ from, wantsAll: true }];
-    const coming = wishes.children.filter((child) => {
-      if (!this.#mayMatter(child) || (isItself(child) && deletionTimestamp !== undefined)) return false;
+    const coming = this.#comingIn(wishes, isApplied).filter(
+      (child) => !isItself(child) || deletionTimestamp === undefined,
+    );
+    if (coming.length === 0) return replies;
+    const isAbandoned = hasGoneBack(from) && coming.some(isItself);
+    return [...replies, { from, silence: NOT_APPLIED, coming, isAbandoned, isNew: isApplied }];
+  }
+
+  /** The Releases and sets of a render that do not exist like that yet. */
+  #comingIn({ children }: Wishes, isApplied: boolean): KubeObject[] {
+    return children.filter((child) => {
+      if (!this.#mayMatter(child)) return false;
       const live = this.families.find(child);
       return (
         live === undefined ||
@@ -218,23 +246,21 @@ export class Poll {
         (!isApplied && changesSpec(child, live))
       );
     });
-    if (coming.length === 0) return replies;
-    const isAbandoned = hasGoneBack(from) && coming.some(isItself);
-    return [
-      ...replies,
-      { from, silence: 'it has Releases that it has not applied yet', coming, isAbandoned, isNew: isApplied },
-    ];
   }
 
-  /** A Fleet can take days, so the members whose turn has not come are rendered from the stored revision, which has passed a dry run. */
+  /**
+   * The members of a set are its answer: those that it would make now, and those of its stored revision. A Fleet can take days, and a
+   * suspension or a conflict longer, so the members that it has not written yet are rendered from these.
+   */
   async #ofSet(from: ReleaseSet): Promise<Reply[]> {
     const { release } = this.#run;
-    const { generated, observedGeneration } = from.status ?? {};
+    const { generated } = from.status ?? {};
     const isOwn =
       from.metadata.namespace === release.metadata.namespace && isOfSet(release, from.metadata.name);
-    const next = await this.#stored(from, generated);
-    if (next === undefined || (observedGeneration !== from.metadata.generation && !isOwn))
-      return [{ from, silence: 'it has not made its Releases yet' }];
+    const stored = await this.#stored(from, generated);
+    if (stored === undefined && isOwn) return [{ from, silence: 'it has not made its Releases yet' }];
+    const unstored = isOwn ? [] : await this.#unstoredOf(from, stored);
+    const next = [...(stored ?? []), ...(unstored ?? [])];
     const isItself = (one: Release): boolean => storeKey(one) === storeKey(release);
     const isDeleted = release.metadata.deletionTimestamp !== undefined;
     if (isDeleted && next.some(isItself) && (!isOwn || hasPruned(from, release)))
@@ -247,33 +273,53 @@ export class Poll {
     const behind = [...next, ...(present ?? [])].filter(
       (one) => this.#hasTarget(one) && !isItself(one) && digestOf(one) !== digestOf(this.families.find(one)),
     );
+    const [coming, untested] = [new Set(next), new Set(unstored)];
     const ask = async (member: Release): Promise<Reply[]> => {
-      const wants = await this.#reader.wishesOf(member).catch(this.#reader.unlessSilent);
-      if (wants !== undefined) return [{ from: member, wants }];
-      return next.includes(member)
-        ? [{ from: member, silence: NOT_RENDERED, isNew: this.families.find(member) === undefined }]
-        : [];
+      const replies = await this.#ofMember(from, member, untested.has(member));
+      return replies.filter((reply) => coming.has(member) || !('silence' in reply));
     };
-    const replies = (
-      await pMap(this.#options.isAboutData ? behind : withoutTwins(release, behind), ask, {
-        concurrency: AT_ONCE,
-      })
-    ).flat();
-    return isOwn || !sharesRepository(from, release)
-      ? replies
-      : [...replies, ...(await this.#unseenBy(from, next))];
+    const replies = await pMap(this.#options.isAboutData ? behind : withoutTwins(release, behind), ask, {
+      concurrency: AT_ONCE,
+    });
+    return [...replies.flat(), ...(unstored ? [] : [{ from, silence: 'it cannot make its Releases' }])];
   }
 
-  /** Another set may not have seen the commit. It then fetches at once. */
-  async #unseenBy(from: ReleaseSet, stored: readonly Release[]): Promise<Reply[]> {
+  /** @param isUntested no dry run of the set has admitted it yet */
+  async #ofMember(set: ReleaseSet, from: Release, isUntested: boolean): Promise<Reply[]> {
+    const read = async (): Promise<Wishes> => {
+      if (isUntested) await this.#reader.admit(set, from);
+      return await this.#reader.wishesOf(from);
+    };
+    const wants = await read().catch(this.#reader.unlessSilent);
+    // What a suspended set has not read may be from any earlier commit.
+    const isNew = this.families.find(from) === undefined && !(isUntested && set.spec.suspend === true);
+    if (wants === undefined) return [{ from, silence: NOT_RENDERED, isNew }];
+    const coming = isUntested ? this.#comingIn(wants, false) : [];
+    return [{ from, wants }, ...(coming.length === 0 ? [] : [{ from, silence: NOT_APPLIED, coming }])];
+  }
+
+  /**
+   * The members that a set would make now, and that its stored revision lacks. It then fetches at once.
+   * @returns undefined if it cannot make them
+   */
+  async #unstoredOf(
+    from: ReleaseSet,
+    stored: readonly Release[] | undefined,
+  ): Promise<Release[] | undefined> {
+    const { services, release } = this.#run;
+    const { observedGeneration, conditions } = from.status ?? {};
+    const isShared = sharesRepository(from, release);
+    const isStored =
+      observedGeneration === from.metadata.generation &&
+      conditionOf(conditions, 'Ready')?.reason !== 'Conflict';
+    if (stored !== undefined && isStored && !isShared) return [];
     const members = await this.#reader
-      .membersOf(from, this.#options.own?.revision)
+      .membersOf(from, isShared ? this.#options.own?.revision : undefined)
       .catch(this.#reader.unlessSilent);
-    if (members === undefined) return [{ from, silence: 'it cannot make its Releases' }];
-    const known = new Set(stored.map(digestOf));
-    if (members.every((one) => !this.#hasTarget(one) || known.has(digestOf(one)))) return [];
-    this.#run.services.others.refresh(from);
-    return [{ from, silence: 'it has not read the change yet', isNew: true }];
+    const known = new Set(stored?.map((one) => `${one.metadata.name} ${digestOf(one) ?? ''}`));
+    const unstored = members?.filter((one) => !known.has(`${one.metadata.name} ${digestOf(one) ?? ''}`));
+    if (unstored?.some((one) => this.#hasTarget(one)) === true) services.others.refresh(from);
+    return unstored;
   }
 
   async #stored(set: ReleaseSet, version: string | undefined): Promise<Release[] | undefined> {
@@ -303,4 +349,12 @@ export class Poll {
 
 function isReleaseSet(maker: Maker): maker is ReleaseSet {
   return maker.kind === 'ReleaseSet';
+}
+
+/** A Release that has never read its branch may have a typo in it, and may be the one that objects move to. */
+function hasLostRef({ spec, status }: Release, error: unknown): boolean {
+  const hasRead = sourcesOf({ spec }).every(
+    (source) => source.git === undefined || status?.inputs?.[inputNameOf(source)] !== undefined,
+  );
+  return hasRead && error instanceof Error && error.cause instanceof MissingRef;
 }

@@ -1,65 +1,44 @@
 import { hash, randomUUID } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import { ADOPTION_POLICY } from '../../../api/annotations.ts';
 import type { Cluster } from '../../../api/cluster.ts';
-import { RESOURCES } from '../../../api/group.ts';
-import { keyOf, keyString, type KubeObject, storeKey } from '../../../api/object.ts';
+import { FLEET_MANAGER, RESOURCES } from '../../../api/group.ts';
+import { storeKey } from '../../../api/object.ts';
 import type { Release, Source } from '../../../api/release.ts';
 import type { ReleaseSet } from '../../../api/set.ts';
 import { RenderError } from '../../../engine/objects/errors.ts';
-import { isRelease, isSet } from '../../../engine/plan/deletion.ts';
-import { type Maker, sharesRepository, sourcesOf } from '../../../engine/prune/neighbors.ts';
+import { commitsIn, type Maker, sharesRepository, sourcesOf } from '../../../engine/prune/neighbors.ts';
+import { type Wishes, wishesOf } from '../../../engine/prune/wishes.ts';
 import { ExpansionError } from '../../../engine/sets/errors.ts';
-import { asType } from '../../../engine/source/contentType.ts';
+import { asType, contentTypeOf } from '../../../engine/source/contentType.ts';
 import type { Fetched } from '../../../engine/source/fetched.ts';
 import { followedBy, hasAddress } from '../../../engine/source/place.ts';
 import { Redaction } from '../../../engine/source/redaction.ts';
-import { sourceInputs } from '../../../engine/waves/inputs.ts';
+import { inputNameOf, sourceInputs } from '../../../engine/waves/inputs.ts';
+import { isAlreadyExists, unless } from '../../../kube/transport/errors.ts';
 import { fetchAlone, type Fetcher, fetchWhole } from '../../../source/pipeline/fetch.ts';
+import { fetchValues, fetchVariables } from '../../../source/read/read.ts';
 import { expandSet } from '../../../source/sets/expandSet.ts';
+import { readsOf } from '../../../source/sets/pin.ts';
 import { Halt } from '../../base/halt.ts';
 import { haltOf } from '../../base/haltOf.ts';
+import type { KnownRender } from '../../render/knownWishes.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { NOT_A_RELEASE } from '../../source/remoteSources.ts';
 import { intervalMs } from '../outcome/result.ts';
 import { renderSource } from '../rendering/render.ts';
 import { stepsFor } from '../rendering/source.ts';
+import { FileDigests } from './sameFiles.ts';
 
-/** What the source of a Release has. */
-export interface Wishes {
-  renderRef: string;
-  /** The keys of its objects. */
-  keys: ReadonlySet<string>;
-  /** The manifests of its Releases and sets. */
-  children: readonly KubeObject[];
-}
-
-export function wishesOf({
-  renderRef,
-  objects,
-}: {
-  renderRef: string;
-  objects: readonly KubeObject[];
-}): Wishes {
-  const children = objects.filter((object) => isRelease(keyOf(object)) || isSet(keyOf(object)));
-  // Such a manifest asks for a new object, and waits until the old one is gone.
-  const wanted = objects.filter(({ metadata }) => metadata.annotations?.[ADOPTION_POLICY] !== 'Never');
-  return { renderRef, keys: new Set(wanted.map((object) => keyString(keyOf(object)))), children };
-}
-
-/** Many Releases ask about one commit at about the same time. */
-const KNOWN = { ttl: 60_000, ttlAutopurge: true, maxSize: 100_000 };
-const knownWishes = new LRUCache<string, Wishes>({
-  ...KNOWN,
-  sizeCalculation: ({ keys, children }) => 1 + keys.size + 20 * children.length,
-});
+/** Many Releases ask about one commit at about the same time. What is not fetched again counts for this long (ms). */
+const RECENT_MS = 60_000;
 const knownMembers = new LRUCache<string, Release[]>({
-  ...KNOWN,
+  ...{ ttl: RECENT_MS, ttlAutopurge: true, maxSize: 100_000 },
   sizeCalculation: ({ length }) => 1 + 5 * length,
 });
 
 /** Reads the sources of other Releases and sets for one round, each with its own login and ServiceAccount. It stores and applies nothing. */
 export class Reader {
+  readonly files: FileDigests;
   readonly #run: ReleaseRun;
   readonly #id = `${NOT_A_RELEASE}${randomUUID()}`;
   readonly #fetched = new Map<string, Promise<Fetched>>();
@@ -69,6 +48,7 @@ export class Reader {
   /** @param run of the Release that asks */
   constructor(run: ReleaseRun) {
     this.#run = run;
+    this.files = new FileDigests(run, (owner, source) => this.fetch(owner, source));
   }
 
   /** False after a push during the round: an object may have moved from a later answer to an earlier one. */
@@ -83,8 +63,6 @@ export class Reader {
   /** The revisions that the sources of a Release have now, like `status.inputs`. Only those that the change may have moved are fetched. */
   async inputsOf(other: Release): Promise<Record<string, string>> {
     const sources = sourcesOf(other);
-    const isMoving = ({ git, oci, ...source }: Source): boolean =>
-      (git?.commit ?? oci?.digest) === undefined && (git ?? oci ?? source.http) !== undefined;
     if (!sharesRepository(other, this.#run.release) || !sources.some(isMoving)) return {};
     const [own, values] = await Promise.all(sources.map((source) => this.fetch(other, source)));
     return own === undefined ? {} : sourceInputs(other.spec, { own, ...(values && { values }) });
@@ -98,15 +76,12 @@ export class Reader {
     );
   }
 
-  /** Renders a Release. @throws what unlessSilent expects */
+  /** Renders a Release, unless there is a render of the same files, spec and values. @throws what unlessSilent expects */
   async wishesOf(other: Release): Promise<Wishes> {
     const { services, signal } = this.#run;
     const inputs = await this.inputsOf(other);
-    const id = hasInputsInCluster(other)
-      ? undefined
-      : hash('sha256', JSON.stringify([storeKey(other), other.spec, inputs]));
-    const known = id === undefined ? undefined : knownWishes.get(id);
-    if (known !== undefined) return known;
+    const known = services.wishes.get(other);
+    if (known !== undefined && (await this.#stillHolds(other, known, inputs))) return known.wishes;
     const recorded = other.status?.chart?.dependencies ?? [];
     const source = await fetchWhole(other, this.#fetcherOf(other, false), { recorded });
     if (Object.keys(inputs).length > 0) this.#noted(other.spec.source, source.own);
@@ -119,9 +94,35 @@ export class Reader {
     const { rendered } = await services.renderTurns.take(other.metadata.namespace ?? '', signal, () =>
       renderSource(run, source, undefined, { isKept: false }),
     );
-    const wishes = wishesOf(rendered);
-    if (id !== undefined && this.isConsistent) knownWishes.set(id, wishes);
-    return wishes;
+    return wishesOf(rendered);
+  }
+
+  /** @param inputs see inputsOf */
+  async #stillHolds(other: Release, known: KnownRender, inputs: Record<string, string>): Promise<boolean> {
+    const isRecent = performance.now() - known.renderedMs < RECENT_MS;
+    if (known.hasBases && !isRecent) return false;
+    for (const one of readsOf(other)) {
+      const name = inputNameOf(one.source);
+      const [before, now] = [known.inputs[name], inputs[name]];
+      if (now === undefined && !isFixed(one.source) && !(isRecent && hasAddress(one.source))) return false;
+      if (now === undefined || now === before) continue;
+      const [commit] = one.source.git === undefined ? [] : commitsIn(before);
+      // The server may no longer have that commit.
+      const files =
+        known.files.get(name) ??
+        (commit && (await this.files.of(other, one, commit).catch(this.unlessSilent)));
+      if (files === undefined) return false;
+      known.files.set(name, files);
+      if (files !== (await this.files.of(other, one))) return false;
+    }
+    const client = this.#run.services.others.readerOf(other);
+    const changed: string[] = [];
+    const seen = (object: string, version: string): void => {
+      if (known.inputs[object] !== version) changed.push(object);
+    };
+    const typed = asType(other, contentTypeOf(other.spec, other.status));
+    await Promise.all([fetchVariables(client, typed, seen), fetchValues(client, typed, seen)]);
+    return changed.length === 0;
   }
 
   /** The Releases that a set would make now. @param revision one that was pushed before @throws what unlessSilent expects */
@@ -141,6 +142,16 @@ export class Reader {
     const members = [...releases.values()];
     knownMembers.set(id, members);
     return members;
+  }
+
+  /** A manifest may name any login, so a member is rendered only if its set could create it. @throws what unlessSilent expects */
+  async admit(set: ReleaseSet, member: Release): Promise<void> {
+    const { services, signal } = this.#run;
+    // Admission comes before the check of the name.
+    await services.others
+      .readerOf(set)
+      .create(RESOURCES.Release, member, { fieldManager: FLEET_MANAGER, dryRun: true, signal })
+      .catch(unless(isAlreadyExists));
   }
 
   /** For `catch`: a failure of another Release is no answer. Its text may have that one's secrets, so only its own status shows it. */
@@ -193,11 +204,11 @@ export class Reader {
   }
 }
 
-/** Such an input can change while the spec and the revision stay. */
-function hasInputsInCluster(release: Release): boolean {
-  const { variablesFrom, helm } = release.spec.content ?? {};
-  return (
-    (variablesFrom ?? helm?.valuesFrom) !== undefined ||
-    sourcesOf(release).some((source) => source.inline === undefined && !hasAddress(source))
-  );
+function isMoving({ git, oci, http }: Source): boolean {
+  return (git?.commit ?? oci?.digest) === undefined && (git ?? oci ?? http) !== undefined;
+}
+
+/** Whether the spec alone says what it has. */
+function isFixed({ inline, git, oci }: Source): boolean {
+  return (inline ?? git?.commit ?? oci?.digest) !== undefined;
 }

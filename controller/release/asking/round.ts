@@ -4,10 +4,12 @@ import { GROUP } from '../../../api/group.ts';
 import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
 import { ApiError } from '../../../kube/transport/errors.ts';
 import type { Release } from '../../../api/release.ts';
-import { CONCURRENCY } from '../../../apply/cluster/cluster.ts';
+import { labelValue } from '../../../api/ownership.ts';
+import { CONCURRENCY, partition } from '../../../apply/cluster/cluster.ts';
+import { inventoriesOf } from '../../../apply/live/lineage.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { asNeighbor, isSettled, type Maker } from '../../../engine/prune/neighbors.ts';
-import type { Answers } from '../../../engine/prune/verdict.ts';
+import type { Relative } from '../../../engine/prune/snapshot.ts';
 import { isAccessDenied } from '../../../kube/refusal.ts';
 import type { Round } from '../../observer/questions.ts';
 import type { ReleaseRun } from '../../run/run.ts';
@@ -17,6 +19,7 @@ import { Touched } from './touched.ts';
 
 /** Rounds in a row that a push may spoil. */
 const TRIES = 3;
+const AT_ONCE = 4;
 
 /**
  * Asks the Releases that could want objects which leave this one (docs/reference/deletion.md, "Does another Release want it?").
@@ -35,7 +38,7 @@ export async function askNeighbors(
       const poll = new Poll(run, reader, { own, heirs, isAboutData: entries.some(mayHoldData) });
       const round = await new Tally(run, reader, poll).of(await poll.replies(), entries);
       if (reader.isConsistent) return round;
-      if (tries === TRIES) return { answers: new Map(), awaited: round.awaited };
+      if (tries === TRIES) return { relatives: [], asked: new Set(), awaited: round.awaited };
     } finally {
       reader.end();
     }
@@ -58,13 +61,12 @@ async function catchUp(
   ]);
 }
 
-/** Decides which replies count for which object. */
+/** Finds out what the decision needs to know about each reply. That costs requests, so only for the objects that it concerns. */
 class Tally {
   readonly #run: ReleaseRun;
   readonly #reader: Reader;
   readonly #poll: Poll;
   readonly #touched: Touched;
-  readonly #dropped = new Map<Maker, Promise<boolean>>();
   readonly #rights = new Map<string, Promise<boolean>>();
   readonly #awaited = new Set<string>();
 
@@ -76,68 +78,88 @@ class Tally {
   }
 
   async of(replies: readonly Reply[], entries: readonly InventoryEntry[]): Promise<Round> {
-    const answer = async (entry: InventoryEntry): Promise<[string, Answers]> => [
-      keyString(entry),
-      await this.#answersFor(entry, replies),
-    ];
+    const describeAll = async (
+      some: readonly Reply[],
+      about: readonly InventoryEntry[],
+    ): Promise<Relative[]> =>
+      (await pMap(some, (reply) => this.#describe(reply, about), { concurrency: AT_ONCE })).flat();
+    const [silent, answered] = partition(replies, (reply) => 'silence' in reply);
+    const found = await describeAll(answered, entries);
+    // An object with an heir is not worth a comparison of commits.
+    const hasHeir = (key: string): boolean =>
+      found.some(
+        ({ renders, denied, isAsker }) =>
+          isAsker !== true && renders?.has(key) === true && denied?.has(key) !== true,
+      );
+    const open = entries.filter((entry) => !hasHeir(keyString(entry)));
     return {
-      answers: new Map(await pMap(entries, answer, { concurrency: CONCURRENCY })),
+      relatives: [...found, ...(open.length === 0 ? [] : await describeAll(silent, open))],
+      asked: keysOf(entries),
       awaited: this.#awaited,
     };
   }
 
-  async #answersFor(entry: InventoryEntry, replies: readonly Reply[]): Promise<Answers> {
+  /** @returns none if the reply concerns none of the objects */
+  async #describe(reply: Reply, entries: readonly InventoryEntry[]): Promise<Relative[]> {
     const { release } = this.#run;
-    const silent: Answers['silent'][number][] = [];
-    for (const reply of replies) {
-      if (
-        ('wants' in reply && !reply.wants.keys.has(keyString(entry))) ||
-        !(await this.#counts(reply, entry))
-      )
-        continue;
-      const { from } = reply;
-      const neighbor = asNeighbor('wantsAll' in reply ? release : from, release);
-      const coming = 'silence' in reply ? (reply.coming ?? []) : [];
+    const { from, isAbandoned = false } = reply;
+    const concerned = await this.#concernedBy(reply, entries);
+    if (concerned.length === 0) return [];
+    const denied = await filtered(concerned, async (entry) => !(await this.#counts(reply, entry)));
+    const coming = 'silence' in reply ? (reply.coming ?? []) : [];
+    if (denied.length < concerned.length)
       for (const one of [from, ...this.#poll.families.ancestorsOf(from), ...coming])
         this.#awaited.add(storeKey(one));
-      if ('silence' in reply) {
-        silent.push({ ...neighbor, why: reply.silence });
-        continue;
-      }
-      const hasApplied =
-        'wants' in reply &&
-        from.kind === 'Release' &&
-        from !== release &&
-        isSettled(from) &&
-        from.status?.lastSuccessful?.renderRef === reply.wants.renderRef;
-      return { heir: { ...neighbor, hasApplied }, silent: [] };
-    }
-    return { silent };
+    const relative = {
+      ...asNeighbor(from, release),
+      denied: keysOf(denied),
+      isAsker: from === release,
+      isAbandoned,
+    };
+    if ('wantsAll' in reply)
+      return [{ ...relative, ...asNeighbor(release, release), renders: keysOf(entries) }];
+    if ('silence' in reply)
+      return [{ ...relative, silence: { why: reply.silence, touched: keysOf(concerned) } }];
+    if ('names' in reply) return [{ ...relative, names: reply.names }];
+    const { keys: renders, names, renderRef } = reply.wants;
+    const hasApplied =
+      from.kind === 'Release' &&
+      from !== release &&
+      isSettled(from) &&
+      from.status?.lastSuccessful?.renderRef === renderRef;
+    return [{ ...relative, renders, names, hasApplied }];
   }
 
+  async #concernedBy(reply: Reply, entries: readonly InventoryEntry[]): Promise<readonly InventoryEntry[]> {
+    const { from } = reply;
+    if ('wantsAll' in reply) return entries;
+    if (!('silence' in reply)) {
+      const sets = 'names' in reply ? [reply.names] : [reply.wants.keys, reply.wants.names];
+      return entries.filter((entry) => sets.some((keys) => keys.has(keyString(entry))));
+    }
+    if (await this.#poll.isDropped(from)) return [];
+    const [parent] = this.#poll.families.ancestorsOf(from);
+    const possible = reply.isClosed === true ? await this.#listedBy(from, entries) : entries;
+    return reply.isNew === true
+      ? possible
+      : await filtered(possible, (entry) => this.#touched.has(reply, parent, entry));
+  }
+
+  async #listedBy({ metadata }: Maker, entries: readonly InventoryEntry[]): Promise<InventoryEntry[]> {
+    const owner = { namespace: metadata.namespace ?? '', name: labelValue(metadata.name) };
+    const shards = await inventoriesOf(this.#run.services.home.client, owner);
+    const listed = keysOf(shards.flatMap(({ spec }) => spec.entries));
+    return entries.filter((entry) => listed.has(keyString(entry)));
+  }
+
+  /** Whether its rights are enough for its word to count. */
   async #counts(reply: Reply, entry: InventoryEntry): Promise<boolean> {
     const { from } = reply;
-    const { release } = this.#run;
-    // What a rollback or a pin takes back is still in the source.
-    if (from === release && entry.leaving?.goesBack === true) return false;
-    if (reply.isAbandoned === true && !mayHoldData(entry)) return false;
-    const [parent] = this.#poll.families.ancestorsOf(from);
+    const { namespace = '', name } = this.#run.release.metadata;
     if ('wantsAll' in reply)
-      return await this.#mayWrite(
-        from,
-        {
-          group: GROUP,
-          kind: 'Release',
-          namespace: release.metadata.namespace ?? '',
-          name: release.metadata.name,
-        },
-        true,
-      );
-    if ('silence' in reply) {
-      if (await this.#dropped.getOrInsertComputed(from, () => this.#poll.isDropped(from))) return false;
-      if (reply.isNew !== true && !(await this.#touched.has(reply, parent, entry))) return false;
-    }
+      return await this.#mayWrite(from, { group: GROUP, kind: 'Release', namespace, name }, true);
     if (await this.#mayWrite(from, entry)) return true;
+    const [parent] = this.#poll.families.ancestorsOf(from);
     return (
       parent !== undefined && this.#poll.isUnderWay(parent, from) && (await this.#mayWrite(parent, entry))
     );
@@ -178,4 +200,13 @@ class Tally {
       }),
     );
   }
+}
+
+function keysOf(objects: readonly ObjectKey[]): Set<string> {
+  return new Set(objects.map(keyString));
+}
+
+async function filtered<T>(items: readonly T[], test: (item: T) => Promise<boolean>): Promise<T[]> {
+  const results = await pMap(items, test, { concurrency: CONCURRENCY });
+  return items.filter((_, index) => results[index] === true);
 }

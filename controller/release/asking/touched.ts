@@ -2,7 +2,7 @@ import type { InventoryEntry } from '../../../api/inventory.ts';
 import { storeKey } from '../../../api/object.ts';
 import { isOwnedBy } from '../../../api/ownership.ts';
 import type { Release, Source } from '../../../api/release.ts';
-import { omit, sameJson } from '../../../engine/objects/value.ts';
+import { sameJson } from '../../../engine/objects/value.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import {
   changedAt,
@@ -20,6 +20,7 @@ import type { Rest } from '../../../source/survey/rest.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import type { Silence } from './poll.ts';
 import type { Reader } from './reader.ts';
+import { atCommit } from './sameFiles.ts';
 
 /** Without a commit, changes belong together if they are so close in time (ms). Data gets more benefit of the doubt. */
 const TOGETHER_MS = { data: 600_000, other: 10_000 };
@@ -28,7 +29,7 @@ type Silent = Silence & { from: Maker };
 
 /**
  * Finds out whether the change that has removed an object has also touched a Release or set that cannot answer
- * (docs/reference/deletion.md, "If a Release cannot answer"). What cannot be compared counts as touched.
+ * (docs/development/design.md, "What counts as touched"). What cannot be compared counts as touched.
  */
 export class Touched {
   readonly #run: ReleaseRun;
@@ -174,8 +175,4 @@ export class Touched {
   #isShared(source: Source): boolean {
     return source.git !== undefined && originOf(source) === originOf(this.#git?.source ?? {});
   }
-}
-
-function atCommit({ git }: Source, commit: string): Source {
-  return git === undefined ? {} : { git: { ...omit(git, 'branch', 'tag', 'semver'), commit } };
 }

@@ -1,21 +1,12 @@
 import type { InventoryEntry, Leaving } from '../../../api/inventory.ts';
-import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
-import { RemovedReleases } from '../../../apply/live/removedReleases.ts';
 import type { Inventory } from '../../../apply/stored/inventory.ts';
 import { defined } from '../../../engine/objects/value.ts';
 import { takenBackBy } from '../../../engine/plan/deletion.ts';
-import { objectsOfPlan } from '../../../engine/plan/plan.ts';
-import {
-  type Answers,
-  mayGoNow,
-  type Situation,
-  type Verdict,
-  isWorthAsking,
-} from '../../../engine/prune/verdict.ts';
+import { type Decision, decideLeaving, isWorthAsking } from '../../../engine/prune/verdict.ts';
 import { timestamp } from '../../../engine/status/conditions.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import { wishesOf } from './reader.ts';
-import { askNeighbors } from './round.ts';
+import { type Removed, scopeOf } from '../../waves/deletionScope.ts';
+import { gatherSnapshot } from './snapshot.ts';
 
 /** Records by which change objects have left, unless that is known. @param current undefined if the Release is being deleted */
 export function markLeaving(
@@ -45,70 +36,40 @@ export function markLeaving(
   });
 }
 
-interface Occasion extends Pick<Situation, 'isUrgent'> {
+interface Occasion {
   /** Undefined if the Release is being deleted. */
   current: CurrentRender | undefined;
+  /** The objects block a new one. */
+  isUrgent?: boolean;
   /** Whether a deletion may not wait. */
   mustEnd?: () => Promise<boolean>;
 }
 
 /**
- * Asks the neighbors, and decides for each object whether it may go now.
- * @param entries see markLeaving
- * @returns by the keys of the objects
+ * Gathers what is known, and decides for each object whether it may go now.
+ * @param removed see markLeaving for its entries
+ * @returns decides, with what the watches show at that moment
  * @throws ApiError, ConnectionError
  */
-export async function verdictsFor(
+export async function deciderFor(
   run: ReleaseRun,
-  entries: readonly InventoryEntry[],
+  removed: Removed,
   { current, isUrgent = false, mustEnd }: Occasion,
-): Promise<Map<string, Verdict>> {
-  const { services, stored, signal } = run;
-  const { questions, heirs } = services;
-  const release = { ...stored.release, metadata: run.release.metadata };
-  const manifests = current === undefined ? [] : objectsOfPlan(current.plan).map(({ object }) => object);
-  const asked = entries.filter((entry) => isWorthAsking(entry, { release, manifests }));
-  const own = current && {
-    ...wishesOf(current.rendered),
-    revision: current.revision,
-    inputs: current.inputs,
+): Promise<() => Decision> {
+  const { entries } = removed;
+  const scope = scopeOf(run, removed);
+  const askAbout = async (open: readonly InventoryEntry[]): Promise<(limitMs?: number) => Decision> => {
+    const snapshot = await gatherSnapshot(run, { scope, entries, open, current });
+    return (limitMs) => decideLeaving(entries, { ...snapshot(), isUrgent, ...defined({ limitMs }) });
   };
-  const occasion = JSON.stringify([release.metadata.generation, own?.renderRef, own?.revision]);
-  const start = (ended: AbortSignal) => askNeighbors({ ...run, release, signal: ended }, asked, own);
-  const round =
-    asked.length === 0 ? undefined : await questions.ask(storeKey(release), occasion, start, signal);
-  const waiting = heirs.waitingFor(release);
-  const uids = new Map(entries.map((entry) => [keyString(entry), entry.uid ?? '']));
-  const answersFor = (key: ObjectKey): Answers | undefined => {
-    const answers = round?.answers.get(keyString(key));
-    const heir = answers?.heir ?? waiting.get(uids.get(keyString(key)) ?? '');
-    return heir === undefined ? answers : { heir, silent: [] };
-  };
-  const heirUids =
-    current === undefined ? entries.flatMap((entry) => answersFor(entry)?.heir?.uid ?? []) : [];
-  const removedHeirs = await removedAmong(run, new Set(heirUids));
-  const situation = { release, manifests, answersFor, removedHeirs, isUrgent, now: services.now().getTime() };
-  const within = (limitMs: number): Map<string, Verdict> =>
-    new Map(entries.map((entry) => [keyString(entry), mayGoNow(entry, { ...situation, limitMs })]));
-  const verdicts = within(questions.limitMs);
-  return [...verdicts.values()].some(({ is }) => is === 'wait') && (await mustEnd?.()) === true
-    ? within(0)
-    : verdicts;
-}
-
-/** Those of the other Releases with these UIDs that a prune is going to delete. */
-async function removedAmong(
-  { services, release }: ReleaseRun,
-  uids: ReadonlySet<string>,
-): Promise<Set<string>> {
-  const found = new Set<string>();
-  if (uids.size === 0) return found;
-  const removed = new RemovedReleases(services.home.client);
-  for (const { metadata } of services.heirs.releases.list()) {
-    const { uid = '' } = metadata;
-    if (uids.has(uid) && uid !== release.metadata.uid && (await removed.has(metadata))) found.add(uid);
-  }
-  return found;
+  const waitsIn = ({ verdicts }: Decision) => [...verdicts.values()].filter((one) => one.is === 'wait');
+  // One round costs the same for all objects.
+  const isAsked = entries.some((entry) => isWorthAsking(entry, scope));
+  const first = await askAbout(isAsked ? entries : []);
+  const isOpen = !isAsked && waitsIn(first()).some(({ isUnasked }) => isUnasked === true);
+  const decide = isOpen ? await askAbout(entries) : first;
+  const limitMs = waitsIn(decide()).length > 0 && (await mustEnd?.()) === true ? 0 : undefined;
+  return () => decide(limitMs);
 }
 
 /** No event tells of a server that answers again, or of the source of a suspended Release (ms). */
@@ -117,13 +78,16 @@ const AGAIN_MS = { least: 2_000, most: 300_000 };
 /** When the objects that wait are decided again at the latest, in milliseconds since the epoch. */
 export function nextQuestionAt(waiting: readonly InventoryEntry[], now: number): number | undefined {
   const next = waiting.reduce((earliest, { leaving }) => {
-    const { for: what, until = '' } = leaving?.wait ?? {};
+    const { for: what, until = '', users } = leaving?.wait ?? {};
     const pauseMs = Math.min(
       Math.max((now - Date.parse(leaving?.at ?? '')) / 2, AGAIN_MS.least),
       AGAIN_MS.most,
     );
     const end = Date.parse(until) > now ? Date.parse(until) : Infinity;
-    return Math.min(earliest, end, what === 'Answer' || what === 'Handover' ? now + pauseMs : Infinity);
+    // Only a live workload is watched, and a deletion also depends on the Release of that.
+    const isOfRelease = what === 'Workload' && (users?.length === 0 || until !== '');
+    const isAsked = what === 'Answer' || what === 'Handover' || isOfRelease;
+    return Math.min(earliest, end, isAsked ? now + pauseMs : Infinity);
   }, Infinity);
   return next === Infinity ? undefined : next;
 }

@@ -1,18 +1,22 @@
 import pMap from 'p-map';
-import { DEFAULT_DELETE_ORDER, DEFAULT_SYNC_STRATEGY } from '../../../api/annotations.ts';
+import { DEFAULT_DELETE_ORDER, DEFAULT_SYNC_STRATEGY, EXISTED_BEFORE } from '../../../api/annotations.ts';
 import { formatDuration } from '../../../api/duration.ts';
 import type { InventoryEntry } from '../../../api/inventory.ts';
-import { isNamespace, keyString, type ObjectKey, versionOf } from '../../../api/object.ts';
+import { describe, isNamespace, keyString, type ObjectKey, versionOf } from '../../../api/object.ts';
 import { isOwnedBy } from '../../../api/ownership.ts';
 import type { Release } from '../../../api/release.ts';
 import { CONCURRENCY } from '../../../apply/cluster/cluster.ts';
 import type { Inventory } from '../../../apply/stored/inventory.ts';
+import { markExistedBefore } from '../../../apply/delete/marks.ts';
 import { readLive } from '../../../apply/live/ownership.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../../engine/plan/plan.ts';
+import { isClaim, isVolume } from '../../../engine/plan/successors.ts';
+import { needsMark } from '../../../engine/prune/handmade.ts';
 import { isFromBefore } from '../../../engine/status/attempt.ts';
 import { NAMESPACES } from '../../../kube/resource.ts';
 import { isForbidden, isNotFound, KubeError } from '../../../kube/transport/errors.ts';
+import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { keptBy } from '../../../engine/objects/helmAnnotations.ts';
 
@@ -107,26 +111,38 @@ export async function existingNamespaces(
 /**
  * Finds the objects with data that a later version is about to adopt. The answer to their apply would say so too, but is lost if the
  * reconcile is interrupted. One that cannot be read counts as existing, until an apply creates it.
+ *
+ * In any version, it marks the claims and volumes that were made by hand. After their apply, they would look like the Release's own.
  */
 async function existingData(
   { services, stored: { release }, signal }: ReleaseRun,
   { plan, inventory, purpose }: CurrentRender,
 ): Promise<ObjectKey[]> {
   const { lastHealthy, attempt } = release.status ?? {};
-  if (lastHealthy === undefined || attempt === undefined || purpose === 'Rollback') return [];
-  const fresh = objectsOfPlan(plan).filter(
-    ({ key }) => mayHoldData(key) && !isNamespace(key) && inventory.get(key) === undefined,
-  );
-  const ifExisting = async ({ key }: { key: ObjectKey }): Promise<ObjectKey[]> => {
-    try {
-      const live = await readLive(services.target, key);
-      return live !== undefined && isFromBefore(live, release) ? [key] : [];
-    } catch (error) {
-      if (error instanceof KubeError) return [key];
-      throw error;
+  const isLater = lastHealthy !== undefined && attempt !== undefined && purpose !== 'Rollback';
+  const isFresh = ({ key }: PlannedObject): boolean =>
+    isLater && mayHoldData(key) && !isNamespace(key) && inventory.get(key) === undefined;
+  const mayBeHandmade = ({ key, updatePolicy }: PlannedObject): boolean =>
+    (isClaim(key) || isVolume(key)) && updatePolicy !== 'Once' && inventory.get(key)?.uid === undefined;
+  const ifExisting = async (planned: PlannedObject): Promise<ObjectKey[]> => {
+    const { key } = planned;
+    // A Release that may not read a claim cannot delete it either.
+    const isIgnored = mayBeHandmade(planned) ? isForbidden : (error: unknown) => error instanceof KubeError;
+    const live = await readLive(services.target, key).catch((error: unknown) => {
+      if (!isIgnored(error)) throw error;
+      return 'unknown' as const;
+    });
+    if (typeof live === 'object' && mayBeHandmade(planned) && needsMark(live)) {
+      await markExistedBefore(services.target, live);
+      const message = `${describe(key)} existed before, so Convoy never deletes it – to allow that, remove its annotation ${EXISTED_BEFORE}`;
+      report(services, release, { type: 'Normal', reason: 'Adopted', action: 'Apply', message });
     }
+    return isFresh(planned) && live !== undefined && (live === 'unknown' || isFromBefore(live, release))
+      ? [key]
+      : [];
   };
-  return (await pMap(fresh, ifExisting, { concurrency: CONCURRENCY, signal })).flat();
+  const unknown = objectsOfPlan(plan).filter((planned) => isFresh(planned) || mayBeHandmade(planned));
+  return (await pMap(unknown, ifExisting, { concurrency: CONCURRENCY, signal })).flat();
 }
 
 /** Whether all objects of the render were applied, and nothing else since. */

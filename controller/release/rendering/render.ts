@@ -71,6 +71,7 @@ export async function renderSource(
   };
   try {
     const rendered = await services.renderer.render(services.target, release, input, signal);
+    services.wishes.set(release, rendered, { inputs, hasBases: (source.bases ?? []).length > 0 });
     const current = rendered.chart && currentChart(rendered.chart, source, chart);
     return { rendered, revision: source.revision, chart: current, inputs };
   } catch (error) {

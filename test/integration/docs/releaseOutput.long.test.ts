@@ -12,7 +12,7 @@ import {
   waitForReady,
 } from '../../support/releases.ts';
 import { useController } from '../../support/useController.ts';
-import { configMapIn, deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
+import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { expectRecorded } from './recorded.ts';
 
@@ -212,6 +212,17 @@ test.each(Object.keys(CAUSES) as TroubleReason[])(
     await expectRecorded(reason, why);
   },
 );
+
+test('The On-call page PruneWaiting shows what `release why` prints', async () => {
+  const syncPolicy = { prune: { orphaned: true, confirm: ['PersistentVolumeClaim'] } };
+  await healthy(`${SETTINGS}\n---\n${sourceOf(claimOf('data'))}`, { syncPolicy });
+  await change({ source: { inline: SETTINGS } });
+  await cluster.api.waitForNamed(releasesPath(namespace()), 'shop', (one) =>
+    JSON.stringify(one).includes('PruneWaiting'),
+  );
+  await expectRecorded('PruneWaiting', why);
+  await print('prune');
+});
 
 test('The docs show what `release diff` prints', async () => {
   await healthy(SETTINGS);

@@ -144,14 +144,15 @@ test('A child that was broken before does not hold up a prune', async () => {
   expect(await application()).toMatchObject({ uids: [undefined, undefined] });
 });
 
-test('It stays until a set may adopt its Release', async () => {
+test('It moves to a set that may not adopt its Release, and makes a new one', async () => {
   const before = await install([child('a')], 'a');
 
   await releases.inline(sourceOf(setOf('a', {})));
-  await releases.untilPruneWaits('ReleaseSet apps');
-  await releases.inline(sourceOf(setOf('a')));
 
-  await releases.ready('Applied');
+  await releases.until(
+    ({ metadata, status }) => SET_LABEL in (metadata.labels ?? {}) && status?.lastSuccessful !== undefined,
+    'a',
+  );
   expect(await untilOwnedBy('a')).toEqual(before);
 });
 

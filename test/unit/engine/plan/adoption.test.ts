@@ -2,15 +2,17 @@ import { expect, test } from 'vitest';
 import { ADOPTION_POLICY, type AdoptionPolicy } from '../../../../api/annotations.ts';
 import { adoptionObstacle } from '../../../../engine/plan/existence.ts';
 
+const OTHER = { name: 'b', namespace: 'apps' };
+
 test.each<
-  [AdoptionPolicy, { isOurs: boolean; owner?: string; liveSaysAlways?: boolean }, RegExp | undefined]
+  [AdoptionPolicy, { isOurs: boolean; owner?: typeof OTHER; liveSaysAlways?: boolean }, RegExp | undefined]
 >([
   ['IfUnowned', { isOurs: false }, undefined],
-  ['IfUnowned', { isOurs: false, owner: 'b in apps' }, /^belongs to the Release b in apps/],
-  ['IfUnowned', { isOurs: true, owner: 'b in apps' }, /^belongs to the Release b in apps/],
-  ['Always', { isOurs: false, owner: 'b in apps' }, undefined],
-  ['Always', { isOurs: true, owner: 'b in apps' }, undefined],
-  ['Always', { isOurs: true, owner: 'b in apps', liveSaysAlways: true }, /^belongs to/],
+  ['IfUnowned', { isOurs: false, owner: OTHER }, /^belongs to the Release b in apps/],
+  ['IfUnowned', { isOurs: true, owner: OTHER }, /^belongs to the Release b in apps/],
+  ['Always', { isOurs: false, owner: OTHER }, undefined],
+  ['Always', { isOurs: true, owner: OTHER }, undefined],
+  ['Always', { isOurs: true, owner: OTHER, liveSaysAlways: true }, /^belongs to/],
   ['Never', { isOurs: false }, /^already exists/],
   ['Never', { isOurs: true }, undefined],
 ])(

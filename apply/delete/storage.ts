@@ -1,0 +1,169 @@
+import pMap from 'p-map';
+import { RESOURCES } from '../../api/group.ts';
+import type { InventoryEntry } from '../../api/inventory.ts';
+import { isNamespace, keyString, type ObjectKey, storeKey } from '../../api/object.ts';
+import { isOwnedBy, labelValue, serviceAccountUser } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import { hasContainers } from '../../engine/objects/podSpec.ts';
+import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
+import { keptBy } from '../../engine/objects/helmAnnotations.ts';
+import { omit } from '../../engine/objects/value.ts';
+import { isDefinition, isRelease } from '../../engine/plan/deletion.ts';
+import { isClaim, isVolume } from '../../engine/plan/successors.ts';
+import { graceMsOf } from '../../engine/prune/grace.ts';
+import { keepsObjects } from '../../engine/prune/removal.ts';
+import type { Storage } from '../../engine/prune/snapshot.ts';
+import { waitBeside } from '../../engine/prune/verdict.ts';
+import { isForbidden, isNotFound, KubeError, unless } from '../../kube/transport/errors.ts';
+import { CONCURRENCY } from '../cluster/cluster.ts';
+import { inventoriesOf } from '../live/lineage.ts';
+import { readLive } from '../live/ownership.ts';
+import { entryKey } from '../stored/inventory.ts';
+import { decideEachAlone } from './decide.ts';
+import { Nearby } from './nearby.ts';
+import { isAccount, ownRights } from './ownRights.ts';
+import type { DeletionScope } from './scope.ts';
+
+// What gets a grace (docs/reference/deletion.md, "The grace").
+
+/** The storage among the objects that a prune would delete, by key. */
+export async function storageAmong(
+  scope: DeletionScope,
+  nearby: Nearby,
+  entries: readonly InventoryEntry[],
+): Promise<Map<string, Storage>> {
+  const graceMs = graceMsOf(scope.release);
+  const own = graceMs === 0 ? [] : await withData(nearby, entries);
+  const found = new Map<string, Storage>(own.map((entry) => [keyString(entry), { graceMs }]));
+  const addChild = async (entry: InventoryEntry): Promise<void> => {
+    const child = (await readLive(scope.cluster, entry)) as Release | undefined;
+    // Another Convoy runs a Release on another cluster, so its objects are unknown.
+    const unknown = child && { graceMs: graceMsOf(child, graceMs), lines: [] };
+    const stored = child && scope.cluster.isHome ? await storedBy(scope, child, graceMs) : unknown;
+    if (stored !== undefined && stored.graceMs > 0)
+      found.set(keyString(entry), {
+        graceMs: stored.graceMs,
+        needs: await needsOf(scope, stored.lines, entries),
+      });
+  };
+  await pMap(entries.filter(isRelease), addChild, { concurrency: CONCURRENCY });
+  return found;
+}
+
+/** Claims, volumes, and what would take a claim along. If the claims may not be listed, that is whatever could. */
+async function withData(nearby: Nearby, entries: readonly InventoryEntry[]): Promise<InventoryEntry[]> {
+  const hasData = async (entry: InventoryEntry): Promise<boolean> => {
+    if (isClaim(entry) || isVolume(entry)) return true;
+    if (isNamespace(entry)) return (await nearby.claimsIn(entry.name))?.length !== 0;
+    const isLikely = entry.kind === 'StatefulSet' || !isBuiltInGroup(entry.group);
+    if (!isLikely && !hasContainers(entry.group, entry.kind)) return false;
+    const claims = await nearby.claimsIn(entry.namespace);
+    return claims?.some(({ owners }) => owners.includes(entry.uid ?? '')) ?? isLikely;
+  };
+  const results = await pMap(entries, hasData, { concurrency: CONCURRENCY });
+  return entries.filter((_, index) => results[index] === true);
+}
+
+interface Stored {
+  /** The longest grace of a Release with storage; 0 if there is none. */
+  graceMs: number;
+  /** The Release, and those that would be deleted with it. */
+  lines: { release: Release; entries: readonly InventoryEntry[] }[];
+}
+
+type Reach = Pick<DeletionScope, 'home' | 'targetOf' | 'signal'>;
+
+/** How long the deletion of a Release has to wait for its storage, and for that of the Releases below it. */
+export async function storedBy(reach: Reach, top: Release, inheritedMs = 0): Promise<Stored> {
+  const stored: Stored = { graceMs: 0, lines: [] };
+  const due = new Map([[storeKey(top), { release: top, graceMs: graceMsOf(top, inheritedMs) }]]);
+  // The loop also visits what it adds.
+  for (const { release, graceMs } of due.values()) {
+    if (release.metadata.deletionTimestamp !== undefined || keepsObjects(release)) continue;
+    const entries = await entriesOf(reach, release);
+    stored.lines.push({ release, entries: entries ?? [] });
+    if (graceMs > stored.graceMs && (await mayHaveStorage(reach, release, entries))) stored.graceMs = graceMs;
+    for (const child of await childrenOf(reach, release, entries ?? []))
+      due.getOrInsert(storeKey(child), { release: child, graceMs: graceMsOf(child, graceMs) });
+  }
+  return stored;
+}
+
+/** Whether its deletion would delete storage. What cannot be read may be storage. */
+async function mayHaveStorage(
+  reach: Reach,
+  release: Release,
+  entries: readonly InventoryEntry[] | undefined,
+): Promise<boolean> {
+  const cluster = reach.targetOf(release);
+  if (cluster === undefined || entries === undefined) return true;
+  const scope = {
+    ...reach,
+    cluster,
+    release,
+    listed: [],
+    left: [],
+    manifests: [],
+    keptUids: new Set<string>(),
+  };
+  try {
+    const decisions = await decideEachAlone(
+      scope,
+      await withData(new Nearby(cluster, reach.signal), entries),
+    );
+    return decisions.some(({ action }) => action === 'delete');
+  } catch (error) {
+    // The Release reports in its own status why it cannot reach its objects.
+    if (error instanceof KubeError) return true;
+    throw error;
+  }
+}
+
+async function childrenOf(
+  { home }: Reach,
+  parent: Release,
+  entries: readonly InventoryEntry[],
+): Promise<Release[]> {
+  const read = (entry: InventoryEntry): Promise<Release | undefined> =>
+    home.get<Release>(RESOURCES.Release, entryKey(entry)).catch(unless(isNotFound, isForbidden));
+  const found = await pMap(entries.filter(isRelease), read, { concurrency: CONCURRENCY });
+  return found.filter(
+    (one): one is Release => one !== undefined && isOwnedBy(one, parent) && keptBy(one) === undefined,
+  );
+}
+
+/** @returns undefined if its inventory may not be read */
+async function entriesOf(
+  { home }: Reach,
+  { metadata: { namespace = '', name, uid } }: Release,
+): Promise<InventoryEntry[] | undefined> {
+  const shards = await inventoriesOf(home, { namespace, name: labelValue(name) }).catch(unless(isForbidden));
+  return shards
+    ?.filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid))
+    .flatMap(({ spec }) => spec.entries.map((entry) => ({ ...omit(entry, 'health'), renderRef: '' })));
+}
+
+/** Of the entries, the accounts and rights of the Releases, what their specs name, and the Namespaces and types of their objects. */
+async function needsOf(
+  scope: DeletionScope,
+  lines: Stored['lines'],
+  entries: readonly InventoryEntry[],
+): Promise<Set<string>> {
+  const needs: ObjectKey[] = [];
+  for (const { release, entries: own } of lines) {
+    const actsAs = serviceAccountUser(release);
+    const spec = JSON.stringify(release.spec);
+    const isNeeded = (entry: InventoryEntry): boolean =>
+      isNamespace(entry) || isDefinition(entry)
+        ? waitBeside(entry, own) !== undefined
+        : isAccount(entry, actsAs) ||
+          (entry.namespace === release.metadata.namespace &&
+            SETTINGS.has(entry.kind) &&
+            spec.includes(`"name":${JSON.stringify(entry.name)}`));
+    needs.push(...entries.filter(isNeeded), ...(await ownRights({ ...scope, actsAs }, entries)));
+  }
+  return new Set(needs.map(keyString));
+}
+
+/** The kinds that the spec of a Release can name. */
+const SETTINGS: ReadonlySet<string> = new Set(['Secret', 'ConfigMap', 'Cluster']);

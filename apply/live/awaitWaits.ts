@@ -1,0 +1,51 @@
+import { once } from 'node:events';
+import { keyString, type KubeObject } from '../../api/object.ts';
+import { isOwnedByAnother } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import { stateOf } from '../../engine/prune/users.ts';
+import type { Waiting } from '../../engine/prune/verdict.ts';
+import { selectorOfName } from '../../kube/resource.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
+import { followObjects } from '../../kube/watch/followObjects.ts';
+import { type TargetCluster, withEitherIdentity } from '../cluster/cluster.ts';
+
+/** Each costs a watch. A change of a further one is seen at the interval of the Release. */
+const MAX_WATCHED = 8;
+
+/** Returns when a wait may be over, because a workload has changed, a claim is gone, or another Release has taken storage. */
+export async function awaitEndOfWait(
+  cluster: TargetCluster,
+  release: Release,
+  waits: readonly Waiting[],
+  signal: AbortSignal,
+): Promise<void> {
+  const news = new AbortController();
+  const ended = AbortSignal.any([signal, news.signal]);
+  const follow = async ({ wait, on }: Waiting): Promise<void> => {
+    const resource = on && (await cluster.discovery.resourceFor(on.key.group, on.key.kind));
+    if (on === undefined || resource === undefined) return;
+    const { namespace, name } = on.key;
+    const hasChanged = (live: KubeObject): boolean =>
+      on.state === undefined
+        ? wait.for === 'Grace' && isOwnedByAnother(live, release)
+        : on.state !== stateOf(live);
+    // Without the right to watch, the interval remains.
+    await withEitherIdentity(cluster, ({ client }) =>
+      followObjects({
+        ...{ client, resource, ...(namespace !== '' && { namespace }), signal: ended },
+        fieldSelector: selectorOfName(name),
+        names: () => [name],
+        seen: (_, live) => (live === undefined || hasChanged(live) ? news.abort() : undefined),
+      }),
+    ).catch(unless(isForbidden));
+  };
+  const distinct = new Map(waits.flatMap((one) => (one.on ? [[keyString(one.on.key), one]] : [])));
+  try {
+    await Promise.all([
+      ...distinct.values().take(MAX_WATCHED).map(follow),
+      ended.aborted || once(ended, 'abort'),
+    ]);
+  } finally {
+    news.abort();
+  }
+}

@@ -1,0 +1,44 @@
+import type { Release } from '../../api/release.ts';
+import type { Maker } from './neighbors.ts';
+
+// Whether a Release is going away, from the line of those that have made it.
+
+/** How a Release or set stands with the one that has made it. */
+export interface Link {
+  child: Maker;
+  parent: Maker;
+  /** The parent no longer has the child, or is being deleted. */
+  hasLeft: boolean;
+  /** The parent will not delete the child: it is marked as kept, or another parent wants it. */
+  isKept: boolean;
+  /** The parent waits for the grace of the child. */
+  isInGrace?: boolean;
+}
+
+/**
+ * The links by which the first child will be deleted, from the nearest on; none if it stays.
+ * @param line from a Release upward
+ */
+export function removalsIn(line: readonly Link[]): Link[] {
+  const found: Link[] = [];
+  for (const link of line) {
+    if (link.isKept) break;
+    if (link.hasLeft) found.push(link);
+    if (keepsChildren(link.parent)) break;
+  }
+  return found;
+}
+
+/** Whether a parent or set has decided on the deletion, and not a user who deletes a parent. */
+export function isPruned(line: readonly Link[]): boolean {
+  return removalsIn(line).some(({ parent }) => parent.metadata.deletionTimestamp === undefined);
+}
+
+/** Whether the deletion of a Release or set leaves what it has made. */
+export function keepsChildren(maker: Maker): boolean {
+  return maker.kind === 'ReleaseSet' || keepsObjects(maker);
+}
+
+export function keepsObjects({ spec }: Release): boolean {
+  return spec.syncPolicy?.deletionPolicy === 'Orphan';
+}

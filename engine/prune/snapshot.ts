@@ -1,0 +1,117 @@
+import type { InventoryEntry } from '../../api/inventory.ts';
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
+import type { Owner } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+
+// All that is known when objects leave a Release. verdict.ts decides from this alone. Sets of objects have their keys as text.
+
+/** An object that has left the render, or whose Release is being deleted. */
+export type LeavingEntry = ObjectKey & Pick<InventoryEntry, 'uid' | 'leaving' | 'handedOver'>;
+
+/** Another Release or a set, as the status of this one may show it. */
+export interface Neighbor {
+  uid: string;
+  /** Such as `the Release db`. */
+  name: string;
+}
+
+/** What one source of evidence says about a related Release or set. */
+export interface Relative extends Neighbor {
+  /** The objects that its source has now. */
+  renders?: ReadonlySet<string>;
+  /** It has applied that render. */
+  hasApplied?: boolean;
+  /** The objects that the manifests of that render name. */
+  names?: ReadonlySet<string>;
+  /** The UIDs in its `status.awaited`. */
+  awaits?: ReadonlySet<string>;
+  /** The objects that it lists or watches. It may be applying them right now. */
+  tracks?: ReadonlySet<string>;
+  /** It cannot say what it wants. `touched`: the objects whose removal has changed it too. */
+  silence?: { why: string; touched: ReadonlySet<string> };
+  /** The objects that its ServiceAccount may not write. Otherwise anybody who can create a Release could keep the objects of others. */
+  denied?: ReadonlySet<string>;
+  /** It is the Release itself, with what its source has now. */
+  isAsker?: boolean;
+  /** It is a version of the Release that was left on purpose. */
+  isAbandoned?: boolean;
+  /** A prune is going to delete it. */
+  isRemoved?: boolean;
+}
+
+/** A live workload or Ingress. */
+export interface User {
+  key: ObjectKey;
+  /** The ServiceAccount of the Release may not read it. */
+  isHidden?: boolean;
+  /** Its own UID, then those of its owners. */
+  uids: readonly string[];
+  /** Changes when it may have stopped using an object. */
+  state: string;
+  names: ReadonlySet<string>;
+  secrets: readonly ObjectKey[];
+  /** The names of its claims, also all that its `volumeClaimTemplates` have ever made. */
+  claims: readonly string[];
+  /** Kubernetes is deleting it. */
+  isEnding: boolean;
+  /** It or its owner, if a Release has applied that. */
+  applied: { key: ObjectKey; by: Owner } | undefined;
+  /** Set if that Release is going to delete it: the UIDs of the Release and of its parents. */
+  goesWith?: readonly string[] | undefined;
+}
+
+/** A live claim that is not being deleted. */
+export interface Claim {
+  key: ObjectKey;
+  /** The UIDs of its owners, and of theirs. */
+  owners: readonly string[];
+}
+
+/** What a prune of a workload has written on a Secret. */
+export interface KeptForClaims {
+  claims: string[];
+  /** When the workload has left its render. */
+  at: string;
+}
+
+/** An object that would take data along, and so gets a grace. */
+export interface Storage {
+  graceMs: number;
+  /** For a Release: the objects without which it cannot keep running, or be deleted. */
+  needs?: ReadonlySet<string>;
+}
+
+/** What the cluster has around the objects. */
+export interface Surroundings {
+  users: readonly User[];
+  /** The namespaces in which no workloads may be listed. */
+  unseen: ReadonlySet<string>;
+  claims: readonly Claim[];
+  /** By the keys of Secrets. */
+  keptForClaims: ReadonlyMap<string, KeptForClaims>;
+  storage: ReadonlyMap<string, Storage>;
+  /** The objects that are never deleted, as far as others depend on that. */
+  spared: ReadonlySet<string>;
+}
+
+export const NO_SURROUNDINGS: Surroundings = {
+  ...{ users: [], claims: [], keptForClaims: new Map(), storage: new Map() },
+  ...{ unseen: new Set(), spared: new Set() },
+};
+
+export interface Snapshot extends Surroundings {
+  release: Pick<Release, 'metadata'> & { spec: Pick<Release['spec'], 'syncPolicy'> };
+  /** The objects of its render; none if it is being deleted. */
+  manifests: readonly KubeObject[];
+  relatives: readonly Relative[];
+  /** The objects about which all relatives have been asked. */
+  asked: ReadonlySet<string>;
+  /** A user has deleted the Release, or one of its parents. */
+  isDeletedByUser?: boolean;
+  /** The objects block a new one. */
+  isUrgent?: boolean;
+  /** How long an object without data waits for an answer. A deletion waits no longer for anything. */
+  limitMs: number;
+  /** In milliseconds since the epoch. */
+  now: number;
+}

@@ -1,0 +1,76 @@
+import { groupKindOf, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { labelledRelease } from '../../api/ownership.ts';
+import { listAt } from '../objects/podSpec.ts';
+import { textAt, valueAt } from '../objects/pointer.ts';
+import { claimsIn, isFromTemplates, objectsNamedBy, userOf } from '../plan/successors.ts';
+import { isSecret } from './passwords.ts';
+import type { User } from './snapshot.ts';
+
+// Which live objects use a Secret, ConfigMap, ServiceAccount or claim (docs/reference/deletion.md, "Is it still in use?").
+
+const USABLE: ReadonlySet<string> = new Set([
+  'Secret',
+  'ConfigMap',
+  'ServiceAccount',
+  'PersistentVolumeClaim',
+]);
+
+export function isUsable({ group, kind }: ObjectKey): boolean {
+  return group === '' && USABLE.has(kind);
+}
+
+const ENDED: readonly (string | undefined)[] = ['Succeeded', 'Failed', 'Complete'];
+
+/** By kind, whether an object will never start a container again. */
+const IS_OVER: Readonly<Record<string, (object: KubeObject) => boolean>> = {
+  '/Pod': (pod) => ENDED.includes(textAt(pod, '/status/phase')),
+  'batch/Job': (job) =>
+    listAt(job, ['status', 'conditions']).some(
+      (one) => ENDED.includes(textAt(one, '/type')) && textAt(one, '/status') === 'True',
+    ),
+  'apps/ReplicaSet': (set) =>
+    valueAt(set, '/spec/replicas') === 0 && (set.metadata.ownerReferences ?? []).length > 0,
+};
+
+export function isOver(object: KubeObject): boolean {
+  return IS_OVER[groupKindOf(object)]?.(object) === true;
+}
+
+/** See User.state. */
+export function stateOf(object: KubeObject): string {
+  const { uid, generation, deletionTimestamp } = object.metadata;
+  return JSON.stringify([uid, generation, deletionTimestamp, isOver(object)]);
+}
+
+/** The owners of an object, from the nearest on. */
+export interface Owners {
+  /** Those that could be read. */
+  live: readonly KubeObject[];
+  uids: readonly string[];
+  /** The last one is gone, so Kubernetes is about to delete the others. */
+  isOrphaned: boolean;
+}
+
+/**
+ * @param claims those of its namespace that are of interest
+ * @returns undefined for a pod that its workload is replacing: its containers do not start again
+ */
+export function asUser(object: KubeObject, owners: Owners, claims: readonly ObjectKey[]): User | undefined {
+  const isDeleted = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined;
+  const hasNoFuture = owners.isOrphaned || owners.live.some(isDeleted);
+  if (object.kind === 'Pod' && isDeleted(object) && owners.uids.length > 0 && !hasNoFuture) return undefined;
+  const ofTemplates = claims.filter(({ name }) => isFromTemplates(object, name));
+  const named = objectsNamedBy(object);
+  const top = [object, ...owners.live].findLast((one) => labelledRelease(one) !== undefined);
+  const by = top && labelledRelease(top);
+  return {
+    key: keyOf(object),
+    uids: [object.metadata.uid ?? '', ...owners.uids],
+    state: stateOf(object),
+    names: new Set([...named, ...ofTemplates.filter((key) => userOf(key, [object]))].map(keyString)),
+    secrets: named.filter(isSecret),
+    claims: [...claimsIn(object), ...ofTemplates.map(({ name }) => name)],
+    isEnding: hasNoFuture || isDeleted(object),
+    applied: top && by && { key: keyOf(top), by },
+  };
+}
