@@ -84,7 +84,10 @@ export async function storedBy(reach: Reach, top: Release, inheritedMs = 0): Pro
     stored.lines.push({ release, entries: entries ?? [] });
     if (graceMs > stored.graceMs && (await mayHaveStorage(reach, release, entries))) stored.graceMs = graceMs;
     for (const child of await childrenOf(reach, release, entries ?? []))
-      due.getOrInsert(storeKey(child), { release: child, graceMs: graceMsOf(child, graceMs) });
+      due.getOrInsertComputed(storeKey(child), () => ({
+        release: child,
+        graceMs: graceMsOf(child, graceMs),
+      }));
   }
   return stored;
 }
@@ -132,15 +135,18 @@ async function childrenOf(
   );
 }
 
-/** @returns undefined if its inventory may not be read */
+/** @returns undefined if its inventory may not be read, or a part of it was deleted */
 async function entriesOf(
   { home }: Reach,
-  { metadata: { namespace = '', name, uid } }: Release,
+  { metadata, status }: Release,
 ): Promise<InventoryEntry[] | undefined> {
+  const { namespace = '', name, uid } = metadata;
   const shards = await inventoriesOf(home, { namespace, name: labelValue(name) }).catch(unless(isForbidden));
-  return shards
-    ?.filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid))
-    .flatMap(({ spec }) => spec.entries.map((entry) => ({ ...omit(entry, 'health'), renderRef: '' })));
+  const own = shards?.filter((shard) => shard.metadata.ownerReferences?.some((owner) => owner.uid === uid));
+  if (own === undefined || own.length < (status?.inventory?.shards ?? 0)) return undefined;
+  return own.flatMap(({ spec }) =>
+    spec.entries.map((entry) => ({ ...omit(entry, 'health'), renderRef: '' })),
+  );
 }
 
 /** Of the entries, the accounts and rights of the Releases, what their specs name, and the Namespaces and types of their objects. */

@@ -76,10 +76,9 @@ export class Heirs {
 
   /** Reconciles the Releases whose grace has begun or ended, and those that may now take their objects. */
   gracesChanged(maker: Maker, before: Maker): void {
-    const [now, earlier] = [maker, before].map(
-      ({ status }) => new Set(status?.graces?.map(({ uid }) => uid)),
-    );
-    const changed = now?.symmetricDifference(earlier ?? now) ?? new Set();
+    const uidsOf = ({ status }: Maker): Set<string> => new Set(status?.graces?.map(({ uid }) => uid));
+    const [now, earlier] = [uidsOf(maker), uidsOf(before)];
+    const changed = new Set([...now, ...earlier].filter((uid) => now.has(uid) !== earlier.has(uid)));
     if (changed.size === 0) return;
     for (const release of this.releases.list()) {
       const line = [release, ...this.#parentsOf(release)];

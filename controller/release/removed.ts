@@ -53,7 +53,8 @@ export async function lastIfRemoved(run: ReleaseRun): Promise<Rendered | undefin
 
 /** An object that another Release has taken and deleted must not come back. */
 function stillListed(last: CurrentRender): CurrentRender {
-  const { plan, inventory } = last;
+  const { plan, inventory, store } = last;
+  if (store.isIncomplete) return last;
   const taken = objectsOfPlan(plan).filter(({ key }) => inventory.get(key) === undefined);
   return { ...last, plan: withoutObjects(plan, new Set(taken.map(({ key }) => keyString(key)))) };
 }

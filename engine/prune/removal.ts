@@ -35,7 +35,7 @@ export function isPruned(line: readonly Link[]): boolean {
 }
 
 /** Whether the deletion of a Release or set leaves what it has made. */
-export function keepsChildren(maker: Maker): boolean {
+function keepsChildren(maker: Maker): boolean {
   return maker.kind === 'ReleaseSet' || keepsObjects(maker);
 }
 

@@ -89,7 +89,8 @@ export function decidePrune(input: Input, hasTurn: (orphan: Release) => boolean)
 function gracesOf(input: Input, removed: readonly Release[]): Pick<Pruning, 'inGrace'> & { graces: Graces } {
   const { set, graceMs, now } = input;
   const known = new Map(set.status?.graces?.map(({ uid, since }) => [uid, since]));
-  const [graces, inGrace]: [Graces, Map<string, string>] = [[], new Map()];
+  const graces: Graces = [];
+  const inGrace = new Map<string, string>();
   for (const orphan of removed) {
     const { uid = '' } = orphan.metadata;
     const ms = graceMs?.get(nameOf(orphan)) ?? 0;

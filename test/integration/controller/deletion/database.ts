@@ -1,5 +1,6 @@
 import { RELEASE_LABEL } from '../../../../api/annotations.ts';
 import { API_VERSION } from '../../../../api/group.ts';
+import type { KubeObject } from '../../../../api/object.ts';
 import { claimOf, configMapIn, sourceOf } from '../../../support/wavedObjects.ts';
 import type { Releases } from '../fixture.ts';
 
@@ -37,7 +38,7 @@ export function childOf(name: string, objects: object[], syncPolicy: object = pr
 
 export function objectsOf(releases: Releases) {
   const live = async (path: string, api?: string) => {
-    const { metadata } = (await releases.find(path, api)) ?? {};
+    const { metadata } = ((await releases.find(path, api)) ?? {}) as Partial<KubeObject>;
     return metadata?.deletionTimestamp === undefined ? metadata : undefined;
   };
   return {
