@@ -1,10 +1,9 @@
 import pMap from 'p-map';
-import type { InventoryEntry } from '../../api/inventory.ts';
 import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { claimsIn, isClaim, isFromTemplates, objectsNamedBy } from '../../engine/plan/successors.ts';
-import type { User } from '../../engine/prune/snapshot.ts';
+import type { LeavingEntry, User } from '../../engine/prune/snapshot.ts';
 import { asUser, isOver } from '../../engine/prune/users.ts';
 import { wasHook } from '../../engine/render/markHook.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
@@ -35,7 +34,7 @@ export interface UserSearch {
   release: Release;
   namespace: string;
   /** The objects whose users are wanted. */
-  used: readonly InventoryEntry[];
+  used: readonly LeavingEntry[];
   /** The live claims, if all workloads that mount one are wanted too. */
   claims: readonly ObjectKey[];
 }
@@ -56,7 +55,7 @@ export async function usersIn(
   };
   const written = await read(WRITTEN);
   // An object can wait for years, and must not cost a list of all pods in each reconcile.
-  const isAsBefore = (entry: InventoryEntry): boolean =>
+  const isAsBefore = (entry: LeavingEntry): boolean =>
     written.some(
       ({ uids, names }) => uids[0] === entry.leaving?.wait?.users?.[0] && names.has(keyString(entry)),
     );

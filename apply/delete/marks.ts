@@ -15,7 +15,7 @@ export async function markExistedBefore(cluster: TargetCluster, live: KubeObject
 }
 
 /**
- * Only Secrets of Releases need the mark. One that this Release may not write is of another team, whose Release has to keep it.
+ * Only Secrets that a Release or an owner could delete need the mark. One that this Release may not write is of another team, whose Release has to keep it.
  * @throws ApiError, ConnectionError
  */
 export async function markPasswords(
@@ -25,7 +25,11 @@ export async function markPasswords(
 ): Promise<void> {
   const mark = async ({ secret, claims, at }: Password): Promise<void> => {
     const live = await readLive(cluster, secret);
-    if (live?.metadata.labels?.[RELEASE_LABEL] === undefined) return;
+    if (
+      live === undefined ||
+      (live.metadata.labels?.[RELEASE_LABEL] ?? live.metadata.ownerReferences) === undefined
+    )
+      return;
     const all = new Set([...(keptForClaimsOf(live)?.claims ?? []), ...claims]);
     await annotate(cluster, live, { [KEPT_FOR_CLAIMS]: JSON.stringify({ claims: [...all], at }) });
   };

@@ -37,7 +37,10 @@ export class Nearby {
   list({ group, kind }: Type, namespace: string): Promise<KubeObject[] | undefined> {
     const read = async ({ client, discovery }: TargetCluster): Promise<KubeObject[]> => {
       const resource = await discovery.resourceFor(group, kind);
-      const options = { ...(namespace !== '' && { namespace }), metadataOnly: kind === CLAIM.kind };
+      const options = {
+        ...(namespace !== '' && { namespace }),
+        metadataOnly: [CLAIM.kind, 'Secret'].includes(kind),
+      };
       const all = resource && client.listAll(resource, { ...options, signal: this.#signal });
       const { items = [] } = (await all?.catch(unless(isNotFound))) ?? {};
       for (const item of items) this.#objects.set(item.metadata.uid ?? '', Promise.resolve(item));
@@ -69,6 +72,14 @@ export class Nearby {
       owners: (await this.ownersOf(claim)).uids,
     });
     return lasting && (await pMap(lasting, describe, { concurrency: CONCURRENCY }));
+  }
+
+  /** The Secrets that have one of these owners directly, without their data. */
+  async secretsOwnedBy(namespace: string, uids: ReadonlySet<string | undefined>): Promise<KubeObject[]> {
+    const secrets = uids.size === 0 ? [] : await this.list({ group: '', kind: 'Secret' }, namespace);
+    return (secrets ?? []).filter(({ metadata }) =>
+      metadata.ownerReferences?.some(({ uid }) => uids.has(uid)),
+    );
   }
 
   async ownersOf(object: KubeObject, depth = DEPTH): Promise<Owners> {

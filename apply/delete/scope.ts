@@ -1,5 +1,5 @@
 import type { InventoryEntry } from '../../api/inventory.ts';
-import type { ObjectKey } from '../../api/object.ts';
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Staying } from '../../engine/plan/successors.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -18,6 +18,10 @@ export interface DeletionScope extends Staying {
   left: readonly ObjectKey[];
   /** UIDs of the objects that other Releases wait for. Nothing may take them along. */
   awaited?: ReadonlySet<string>;
+  /** The grace of the parent, if that has removed the Release. */
+  inheritedGraceMs?: number | undefined;
+  /** The objects of the stored renders that have applied these entries. */
+  formerRendersOf?: (entries: readonly InventoryEntry[]) => Promise<KubeObject[]>;
   /** The cluster of another Release; undefined if it cannot be reached from here. */
   targetOf: (release: Release) => TargetCluster | undefined;
   /** The user name of the ServiceAccount that deletes. */

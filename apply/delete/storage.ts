@@ -2,7 +2,7 @@ import pMap from 'p-map';
 import { RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { isNamespace, keyString, type ObjectKey, storeKey } from '../../api/object.ts';
-import { isOwnedBy, labelValue, serviceAccountUser } from '../../api/ownership.ts';
+import { isOwnedBy, labelledOwner, labelValue, serviceAccountUser } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { hasContainers } from '../../engine/objects/podSpec.ts';
 import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
@@ -14,8 +14,9 @@ import { graceMsOf } from '../../engine/prune/grace.ts';
 import { keepsObjects } from '../../engine/prune/removal.ts';
 import type { Storage } from '../../engine/prune/snapshot.ts';
 import { waitBeside } from '../../engine/prune/verdict.ts';
+import { dependenciesOf } from '../../engine/waves/dependencies.ts';
 import { isForbidden, isNotFound, KubeError, unless } from '../../kube/transport/errors.ts';
-import { CONCURRENCY } from '../cluster/cluster.ts';
+import { CONCURRENCY, withEitherIdentity } from '../cluster/cluster.ts';
 import { inventoriesOf } from '../live/lineage.ts';
 import { readLive } from '../live/ownership.ts';
 import { entryKey } from '../stored/inventory.ts';
@@ -32,7 +33,7 @@ export async function storageAmong(
   nearby: Nearby,
   entries: readonly InventoryEntry[],
 ): Promise<Map<string, Storage>> {
-  const graceMs = graceMsOf(scope.release);
+  const graceMs = graceMsOf(scope.release, scope.inheritedGraceMs);
   const own = graceMs === 0 ? [] : await withData(nearby, entries);
   const found = new Map<string, Storage>(own.map((entry) => [keyString(entry), { graceMs }]));
   const addChild = async (entry: InventoryEntry): Promise<void> => {
@@ -103,7 +104,8 @@ async function mayHaveStorage(
   const scope = {
     ...reach,
     cluster,
-    release,
+    // A deletion spares less than a prune.
+    release: { ...release, metadata: { ...release.metadata, deletionTimestamp: new Date().toISOString() } },
     listed: [],
     left: [],
     manifests: [],
@@ -149,7 +151,10 @@ async function entriesOf(
   );
 }
 
-/** Of the entries, the accounts and rights of the Releases, what their specs name, and the Namespaces and types of their objects. */
+/**
+ * Of the entries, the accounts and rights of the Releases, what their specs name, and the Namespaces and types of their objects. Also the
+ * Releases that they depend on, or that have their accounts.
+ */
 async function needsOf(
   scope: DeletionScope,
   lines: Stored['lines'],
@@ -167,6 +172,17 @@ async function needsOf(
             SETTINGS.has(entry.kind) &&
             spec.includes(`"name":${JSON.stringify(entry.name)}`));
     needs.push(...entries.filter(isNeeded), ...(await ownRights({ ...scope, actsAs }, entries)));
+    const account = {
+      group: '',
+      kind: 'ServiceAccount',
+      namespace: release.metadata.namespace ?? '',
+      name: actsAs.split(':').at(-1) ?? '',
+    };
+    const live = await withEitherIdentity(scope.cluster, (as) => readLive(as, account)).catch(
+      unless(isForbidden),
+    );
+    const others = [...dependenciesOf(release).map(({ key }) => key), live && labelledOwner(live)];
+    needs.push(...entries.filter((entry) => isRelease(entry) && others.includes(storeKey(entry))));
   }
   return new Set(needs.map(keyString));
 }

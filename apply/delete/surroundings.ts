@@ -1,14 +1,14 @@
 import pMap from 'p-map';
 import type { InventoryEntry } from '../../api/inventory.ts';
-import { isNamespace, keyString } from '../../api/object.ts';
+import { isNamespace, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { describeOwner } from '../../api/ownership.ts';
 import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
-import { hasContainers } from '../../engine/objects/podSpec.ts';
+import { containersOf, hasContainers } from '../../engine/objects/podSpec.ts';
 import { mayHoldData } from '../../engine/plan/deletion.ts';
-import { userOf } from '../../engine/plan/successors.ts';
+import { isClaim, userOf } from '../../engine/plan/successors.ts';
 import { isSecret, keptForClaimsOf } from '../../engine/prune/passwords.ts';
-import type { Claim, KeptForClaims, Relative, Surroundings, User } from '../../engine/prune/snapshot.ts';
-import { isUsable } from '../../engine/prune/users.ts';
+import type { Claim, KeptForClaims, Relative, Surroundings } from '../../engine/prune/snapshot.ts';
+import { asUser, isUsable } from '../../engine/prune/users.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
 import { LiveObjects } from '../live/liveObjects.ts';
@@ -44,12 +44,20 @@ export async function readSurroundings(
   );
   const users = inNamespaces.flatMap((one) => one.users);
   const claims = inNamespaces.flatMap((one) => one.claims);
+  const former = inNamespaces.flatMap((one) => one.former);
+  const owned = inNamespaces.flatMap((one) => one.owned);
   const keptForClaims = await readMarks(scope, entries, claims);
+  const ownedSecrets = new Map<string, ObjectKey[]>();
+  for (const { owner, secret } of owned) {
+    ownedSecrets.getOrInsertComputed(keyString(owner), () => []).push(keyOf(secret));
+    const mark = keptForClaimsOf(secret);
+    if (mark !== undefined) keptForClaims.set(keyString(keyOf(secret)), mark);
+  }
   const hasPasswords =
-    keptForClaims.size > 0 || users.some((one) => one.secrets.length * one.claims.length > 0);
+    keptForClaims.size > 0 || [...users, ...former].some((one) => one.secrets.length * one.claims.length > 0);
   const isDeletion = release.metadata.deletionTimestamp !== undefined;
   return {
-    ...{ users, claims, keptForClaims },
+    ...{ users, former, claims, keptForClaims, ownedSecrets },
     unseen: new Set(inNamespaces.flatMap(({ namespace, isUnseen }) => (isUnseen ? namespace : []))),
     storage: isDeletion ? new Map() : await storageAmong(scope, nearby, entries),
     spared: await sparedAmong(scope, entries, { users, claims: hasPasswords ? claims : [] }),
@@ -59,27 +67,66 @@ export async function readSurroundings(
 /** Each one takes several lists. */
 const NAMESPACES_AT_ONCE = 4;
 
-async function readNamespace(
-  { release, manifests }: DeletionScope,
+interface Part {
+  namespace: string;
+  /** The entries in it. */
+  own: readonly InventoryEntry[];
+  isOpen: (entry: InventoryEntry) => boolean;
+}
+
+interface Found extends Pick<Surroundings, 'users' | 'former' | 'claims'> {
+  owned: { owner: InventoryEntry; secret: KubeObject }[];
+  isUnseen: boolean;
+}
+
+async function readNamespace(scope: DeletionScope, nearby: Nearby, part: Part): Promise<Found> {
+  const { release, manifests } = scope;
+  const { namespace, own, isOpen } = part;
+  const owned = await ownedSecretsIn(scope, nearby, part);
+  const needsUsers = (entry: InventoryEntry): boolean =>
+    isOpen(entry) || (entry.leaving?.wait?.users !== undefined && userOf(entry, manifests) === undefined);
+  const used = [
+    ...own.filter((entry) => isUsable(entry) && needsUsers(entry)),
+    ...owned
+      .filter(({ owner }) => needsUsers(owner))
+      .map(({ owner, secret }) => ({ ...owner, ...keyOf(secret) })),
+  ];
+  const isWorkload = ({ group, kind }: ObjectKey): boolean =>
+    hasContainers(group, kind) || !isBuiltInGroup(group);
+  const tying = own.filter(
+    (entry) => isOpen(entry) && (isWorkload(entry) || isSecret(entry) || isClaim(entry)),
+  );
+  const hasTies = tying.length + owned.length > 0 || own.some(isSecret);
+  const claims = (hasTies ? await nearby.claimsIn(namespace) : undefined) ?? [];
+  const mounted = tying.length > 0 ? claims.map(({ key }) => key) : [];
+  const former = (mounted.length === 0 ? [] : ((await scope.formerRendersOf?.(tying)) ?? []))
+    .filter((object) => object.metadata.namespace === namespace && containersOf(object).length > 0)
+    .flatMap((object) => asUser(object, { live: [], uids: [], isOrphaned: false }, mounted) ?? []);
+  const found =
+    used.length + mounted.length === 0
+      ? { users: [], isUnseen: false }
+      : await usersIn(nearby, { release, namespace, used, claims: mounted });
+  return { ...found, claims, former, owned };
+}
+
+/** Operators make Secrets for custom resources, and some have a password that cannot be made again. */
+async function ownedSecretsIn(
+  { listed }: DeletionScope,
   nearby: Nearby,
-  {
-    namespace,
-    own,
-    isOpen,
-  }: { namespace: string; own: InventoryEntry[]; isOpen: (entry: InventoryEntry) => boolean },
-): Promise<{ users: User[]; claims: Claim[]; isUnseen: boolean }> {
-  const used = own.filter(
-    (entry) =>
-      isUsable(entry) &&
-      (isOpen(entry) || (entry.leaving?.wait?.users !== undefined && userOf(entry, manifests) === undefined)),
+  { namespace, own }: Part,
+): Promise<Found['owned']> {
+  const owners = new Map(
+    own.filter(({ group }) => !isBuiltInGroup(group)).map((entry) => [entry.uid, entry]),
   );
-  const hasWorkloads = own.some(
-    (entry) => isOpen(entry) && (hasContainers(entry.group, entry.kind) || !isBuiltInGroup(entry.group)),
-  );
-  const claims = (hasWorkloads || own.some(isSecret) ? await nearby.claimsIn(namespace) : undefined) ?? [];
-  const mounted = hasWorkloads ? claims.map(({ key }) => key) : [];
-  if (used.length === 0 && mounted.length === 0) return { users: [], claims, isUnseen: false };
-  return { claims, ...(await usersIn(nearby, { release, namespace, used, claims: mounted })) };
+  const secrets = await nearby.secretsOwnedBy(namespace, new Set(owners.keys()));
+  const known = new Set(secrets.length === 0 ? [] : listed.map(keyString));
+  return secrets
+    .filter((secret) => !known.has(keyString(keyOf(secret))))
+    .flatMap((secret) =>
+      (secret.metadata.ownerReferences ?? [])
+        .flatMap(({ uid }) => owners.get(uid) ?? [])
+        .map((owner) => ({ owner, secret })),
+    );
 }
 
 async function readMarks(

@@ -67,7 +67,8 @@ export class Lineage {
       const parent = entry && name !== undefined ? await this.find({ ...labelled, name }) : undefined;
       if (entry === undefined || parent === undefined) continue;
       return {
-        ...{ child, parent, isInGrace: entry.leaving?.graceFrom !== undefined },
+        ...{ child, parent },
+        isInGrace: entry.leaving?.graceFrom !== undefined && parent.metadata.deletionTimestamp === undefined,
         hasLeft: entry.leaving !== undefined || parent.status?.removedReleases?.includes(uid) === true,
         isKept: (entry.kept ?? entry.handedOver ?? keptBy(child)) !== undefined,
       };

@@ -1,16 +1,12 @@
 import type { ReadyReason } from '../../api/conditions.ts';
-import { keyString, storeKey } from '../../api/object.ts';
-import { Lineage } from '../../apply/live/lineage.ts';
+import { keyString } from '../../api/object.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
-import { graceMsOf } from '../../engine/prune/grace.ts';
 import { asNeighbor } from '../../engine/prune/neighbors.ts';
-import { type Link, removalsIn } from '../../engine/prune/removal.ts';
 import { withoutObjects } from '../../engine/rollout/renders.ts';
 import type { Halt } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { withoutForeign } from './applying/handOver.ts';
-import { prunes } from './applying/prune.ts';
-import { Reader } from './asking/reader.ts';
+import { ownRemoval } from './asking/ownRemoval.ts';
 import type { Rendered } from './renderRelease.ts';
 import { lastApplied, recordsOf } from './rendering/render.ts';
 import { workloadsOf } from './health/probation.ts';
@@ -35,7 +31,7 @@ export function mayBeOfRemoval(stop: Halt | undefined): boolean {
 export async function lastIfRemoved(run: ReleaseRun): Promise<Rendered | undefined> {
   const { release, services } = run;
   if (release.status?.lastSuccessful === undefined || services.command !== undefined) return undefined;
-  const link = await removalOf(run);
+  const link = await ownRemoval(run);
   const last = link && (await lastApplied(run, await recordsOf(run, undefined)));
   if (link === undefined || last === undefined) return undefined;
   run.redaction.hide(last.rendered.secrets);
@@ -57,30 +53,4 @@ function stillListed(last: CurrentRender): CurrentRender {
   if (store.isIncomplete) return last;
   const taken = objectsOfPlan(plan).filter(({ key }) => inventory.get(key) === undefined);
   return { ...last, plan: withoutObjects(plan, new Set(taken.map(({ key }) => keyString(key)))) };
-}
-
-/** The parent or set that waits for the grace of the Release. A parent may not have got to its prune yet, so its source counts too. */
-async function removalOf(run: ReleaseRun): Promise<Link | undefined> {
-  const { services, release } = run;
-  const line = await new Lineage(services.home.client).lineOf(release);
-  const recorded = removalsIn(line).find(({ isInGrace }) => isInGrace === true);
-  const releases = [release, ...line.flatMap(({ parent }) => (parent.kind === 'Release' ? parent : []))];
-  if (recorded !== undefined || graceMsOf(release, Math.max(...releases.map((one) => graceMsOf(one)))) === 0)
-    return recorded;
-  const reader = new Reader(run);
-  const bySource = async ({ parent, child, ...link }: Link): Promise<Link> => {
-    const wishes =
-      parent.kind === 'Release' && prunes(parent)
-        ? await reader.wishesOf(parent).catch(reader.unlessSilent)
-        : undefined;
-    const isListed = wishes?.children.some(
-      (one) => one.kind === 'Release' && storeKey(one) === storeKey(child),
-    );
-    return { ...link, parent, child, hasLeft: isListed === false };
-  };
-  try {
-    return removalsIn(await Promise.all(line.map(bySource)))[0];
-  } finally {
-    reader.end();
-  }
 }

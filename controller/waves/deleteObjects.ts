@@ -42,9 +42,10 @@ export async function deleteObjects(
     for: 'Object',
     why: `objects of ${describe(child)} wait, and that one is deleted first`,
   };
-  // A time limit that has passed must not begin again.
+  // A time limit that has passed must not begin again. That of a grace is in `graceFrom`.
   for (const entry of rest)
-    if (entry.leaving?.wait?.until === undefined) inventory.waits(entry, wait, entry.leaving?.graceFrom);
+    if (entry.leaving?.wait?.until === undefined || entry.leaving.wait.for === 'Grace')
+      inventory.waits(entry, wait, entry.leaving?.graceFrom);
   if (obstacle !== undefined) return obstacle;
   if (cause !== 'Delete' || deleter.waiting.length === 0) deleter.forgetLeft();
   return deleter.waiting.length === 0 ? undefined : obstacleOfWaits(run, inventory);

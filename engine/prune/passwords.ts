@@ -2,7 +2,7 @@ import { KEPT_FOR_CLAIMS } from '../../api/annotations.ts';
 import { jsonObjectIn } from '../../api/json.ts';
 import { isNamespace, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { CLAIM, userOf } from '../plan/successors.ts';
-import type { Claim, KeptForClaims, LeavingEntry, Snapshot } from './snapshot.ts';
+import type { Claim, KeptForClaims, LeavingEntry, Snapshot, User } from './snapshot.ts';
 
 // The data on a claim is of no use without its password (docs/reference/deletion.md, "Passwords").
 
@@ -47,43 +47,62 @@ export class Passwords {
     this.#claims = new Map(claims.map((claim) => [keyString(claim.key), claim]));
   }
 
-  /** The claim that keeps a Secret, if possible one that stays for good. */
+  /** The claim that keeps a Secret or its owner, if possible one that stays for good. */
   claimFor(entry: LeavingEntry): { key: ObjectKey; fate: Fate } | undefined {
-    if (!isSecret(entry) || this.#claims.size === 0) return undefined;
-    const key = keyString(entry);
-    const mounted = this.#snapshot.users.flatMap((user) =>
-      user.names.has(key) && this.#goes(user.uids) ? user.claims : [],
-    );
-    const staying = this.#staying(entry.namespace, [...mounted, ...this.#recordedFor(entry)]);
+    if (this.#claims.size === 0) return undefined;
+    const secrets = isSecret(entry) ? [entry] : (this.#snapshot.ownedSecrets.get(keyString(entry)) ?? []);
+    const names = secrets.flatMap((secret) => [
+      ...this.#readersOf(secret).flatMap(({ claims }) => claims),
+      ...this.#recordedFor(secret, entry),
+    ]);
+    const staying = this.#staying(entry.namespace, names);
     return staying.find(({ fate }) => fate === 'leave') ?? staying[0];
   }
 
   toRecord(): Password[] {
-    const found = new Map<string, Password>();
-    for (const user of this.#snapshot.users.filter(({ uids }) => this.#goes(uids))) {
-      const names = this.#staying(user.key.namespace, user.claims).map(({ key }) => key.name);
-      const { at = '' } = this.#fates.entryAmong(user.uids)?.leaving ?? {};
-      for (const secret of names.length === 0 ? [] : user.secrets) {
-        const { claims = [] } = found.get(keyString(secret)) ?? {};
-        found.set(keyString(secret), { secret, claims: [...new Set([...claims, ...names])], at });
-      }
-    }
-    return [...found.values()];
+    const { users, former } = this.#snapshot;
+    const secrets = new Map(
+      [...users, ...former].flatMap((one) => one.secrets.map((key) => [keyString(key), key])),
+    );
+    const at = this.#entries.reduce(
+      (last, { leaving }) => ((leaving?.at ?? '') > last ? (leaving?.at ?? '') : last),
+      '',
+    );
+    return [...(this.#claims.size === 0 ? [] : secrets.values())].flatMap((secret) => {
+      const names = this.#readersOf(secret).flatMap(({ claims }) => claims);
+      const claims = [...new Set(this.#staying(secret.namespace, names).map(({ key }) => key.name))];
+      return claims.length === 0 ? [] : { secret, claims, at };
+    });
+  }
+
+  /** The workloads that have read a Secret, each with the claims that it gives up. */
+  #readersOf(secret: ObjectKey): Pick<User, 'claims'>[] {
+    const { users, former, manifests, ownedSecrets } = this.#snapshot;
+    const key = keyString(secret);
+    const isSame = (one: ObjectKey): boolean => keyString(one) === key;
+    const going = users.filter(({ secrets, uids }) => {
+      const entry = secrets.some(isSame) ? this.#fates.entryAmong(uids) : undefined;
+      // A resource that has made both the workload and the Secret would have to keep running.
+      const isOfBoth = entry !== undefined && ownedSecrets.get(keyString(entry))?.some(isSame) === true;
+      return entry !== undefined && !isOfBoth && this.#fates.fateOf(entry) === 'go';
+    });
+    const isStillMounted = (workload: ObjectKey, name: string): boolean =>
+      userOf({ ...CLAIM, namespace: workload.namespace, name }, manifests) !== undefined ||
+      users.some((one) => keyString(one.key) === keyString(workload) && one.claims.includes(name));
+    const changed = former
+      .filter(({ secrets }) => secrets.some(isSame))
+      .map((one) => ({ claims: one.claims.filter((name) => !isStillMounted(one.key, name)) }));
+    return [...going, ...changed];
   }
 
   /** A mark is out of date if the workload has returned, and a later version has dropped the Secret. */
-  #recordedFor(entry: LeavingEntry): string[] {
+  #recordedFor(secret: ObjectKey, entry: LeavingEntry): string[] {
     const { keptForClaims, manifests } = this.#snapshot;
-    const { claims = [], at = '' } = keptForClaims.get(keyString(entry)) ?? {};
+    const { claims = [], at = '' } = keptForClaims.get(keyString(secret)) ?? {};
     const isEarlier = Date.parse(at) < Date.parse(entry.leaving?.at ?? '');
     const isMounted = (name: string): boolean =>
       userOf({ ...CLAIM, namespace: entry.namespace, name }, manifests) !== undefined;
     return claims.filter((name) => !isEarlier || !isMounted(name));
-  }
-
-  #goes(uids: readonly string[]): boolean {
-    const entry = this.#fates.entryAmong(uids);
-    return entry !== undefined && this.#fates.fateOf(entry) === 'go';
   }
 
   #staying(namespace: string, names: readonly string[]): { key: ObjectKey; fate: Fate }[] {
@@ -104,7 +123,10 @@ export class Passwords {
     const namespace = this.#entries.find((entry) => isNamespace(entry) && entry.name === name);
     if (namespace === undefined || this.#snapshot.manifests.some((one) => one.metadata.namespace === name))
       return 'leave';
-    const inside = this.#entries.filter((entry) => entry.namespace === name && !isSecret(entry));
+    const inside = this.#entries.filter(
+      (entry) =>
+        entry.namespace === name && !isSecret(entry) && !this.#snapshot.ownedSecrets.has(keyString(entry)),
+    );
     const fates = [namespace, ...inside].map((entry) => this.#fates.fateOf(entry));
     return fates.includes('leave') ? 'leave' : fates.includes('wait') ? 'wait' : 'go';
   }

@@ -70,7 +70,7 @@ export interface Claim {
 /** What a prune of a workload has written on a Secret. */
 export interface KeptForClaims {
   claims: string[];
-  /** When the workload has left its render. */
+  /** When the change began that has removed the workload. */
   at: string;
 }
 
@@ -84,6 +84,10 @@ export interface Storage {
 /** What the cluster has around the objects. */
 export interface Surroundings {
   users: readonly User[];
+  /** The workloads of the renders that have last had the objects. They may be gone, or have changed to other claims. */
+  former: readonly Pick<User, 'key' | 'secrets' | 'claims'>[];
+  /** The Secrets that no inventory lists, by the keys of the objects that would take them along. */
+  ownedSecrets: ReadonlyMap<string, readonly ObjectKey[]>;
   /** The namespaces in which no workloads may be listed. */
   unseen: ReadonlySet<string>;
   claims: readonly Claim[];
@@ -96,7 +100,7 @@ export interface Surroundings {
 
 export const NO_SURROUNDINGS: Surroundings = {
   ...{ users: [], claims: [], keptForClaims: new Map(), storage: new Map() },
-  ...{ unseen: new Set(), spared: new Set() },
+  ...{ former: [], ownedSecrets: new Map(), unseen: new Set(), spared: new Set() },
 };
 
 export interface Snapshot extends Surroundings {

@@ -5,7 +5,7 @@ import { firstLines } from '../../api/text.ts';
 import { isDefinition, mayHoldData } from '../plan/deletion.ts';
 import { isClaim, isVolume, userOf } from '../plan/successors.ts';
 import { isConfirmed, isConfirmedDespiteUse, needsConfirmation } from './confirmation.ts';
-import { type Fates, type Password, Passwords } from './passwords.ts';
+import { type Fates, isSecret, type Password, Passwords } from './passwords.ts';
 import type { LeavingEntry, Neighbor, Relative, Snapshot, User } from './snapshot.ts';
 
 export type Verdict =
@@ -151,17 +151,32 @@ class Judge implements Fates {
 
   /** What a failed version has added may be its fault, so only a claim stays for its workloads in a rollback or a pin. */
   #usesOf(entry: LeavingEntry): Hold[] {
-    const { release, manifests, users } = this.#snapshot;
-    if (entry.group !== '' || (entry.leaving?.goesBack === true && !isClaim(entry))) return [];
-    if (isConfirmedDespiteUse(entry, release)) return [];
-    const own = userOf(entry, manifests);
+    const { release, ownedSecrets } = this.#snapshot;
+    const owned = ownedSecrets.get(keyString(entry)) ?? [];
+    if ((entry.group !== '' && owned.length === 0) || isConfirmedDespiteUse(entry, release)) return [];
+    if (entry.leaving?.goesBack === true && !isClaim(entry)) return [];
+    return [
+      ...this.#usesBy(entry, entry, 'it'),
+      ...owned.flatMap((secret) => this.#usesBy(entry, secret, `its Secret ${secret.name}`)),
+    ];
+  }
+
+  /** @param used the object itself, or one that it would take along. @param what how a message calls that */
+  #usesBy(entry: LeavingEntry, used: ObjectKey, what: string): Hold[] {
+    const { manifests, users } = this.#snapshot;
+    const own = userOf(used, manifests);
     if (own !== undefined)
-      return [{ wait: { for: 'Workload', why: namedBy(keyOf(own)) }, inDeletion: 'leave at once' }];
-    const key = keyString(entry);
-    const live = users.flatMap((user) => (user.names.has(key) ? (this.#useBy(user) ?? []) : []));
+      return [
+        {
+          wait: { for: 'Workload', why: `${describe(keyOf(own))} still names ${what}` },
+          inDeletion: 'leave at once',
+        },
+      ];
+    const key = keyString(used);
+    const live = users.flatMap((user) => (user.names.has(key) ? (this.#useBy(user, what) ?? []) : []));
     const relative = this.#staying(entry, ({ names }) => names?.has(key));
     if (relative === undefined) return live;
-    const wait: Wait = { for: 'Workload', why: `the render of ${relative.name} names it`, users: [] };
+    const wait: Wait = { for: 'Workload', why: `the render of ${relative.name} names ${what}`, users: [] };
     return [
       ...live,
       { wait, inDeletion: relative.isRemoved === true ? 'leave at the limit' : 'leave at once' },
@@ -169,18 +184,20 @@ class Judge implements Fates {
   }
 
   /** A workload that goes in the same prune holds nothing: the order of the deletion waits for it. */
-  #useBy({ key, uids, state, isEnding, isHidden = false, goesWith }: User): Hold | undefined {
+  #useBy({ key, uids, state, isEnding, isHidden = false, goesWith }: User, what: string): Hold | undefined {
     const own = this.entryAmong(uids);
     const fate = own && this.fateOf(own);
     if (fate === 'go') return undefined;
     const users = [...uids, ...(goesWith ?? [])].slice(0, MAX_USERS);
-    const why =
-      isHidden && own === undefined
-        ? `a ${key.kind} that this Release may not list still names it`
-        : namedBy(key);
+    const name =
+      isHidden && own === undefined ? `a ${key.kind} that this Release may not list` : describe(key);
     const isGoing = fate === 'wait' || goesWith !== undefined;
     return {
-      wait: { for: 'Workload', why: `${why}${isEnding ? ', and is being deleted' : ''}`, users },
+      wait: {
+        for: 'Workload',
+        why: `${name} still names ${what}${isEnding ? ', and is being deleted' : ''}`,
+        users,
+      },
       on: { key, state },
       inDeletion: isEnding ? 'delete at the limit' : isGoing ? 'leave at the limit' : 'leave at once',
     };
@@ -207,7 +224,9 @@ class Judge implements Fates {
     const { storage } = this.#snapshot;
     const child = this.#needing.find(
       (one) =>
-        storage.get(keyString(one))?.needs?.has(keyString(entry)) === true && this.fateOf(one) === 'wait',
+        one !== entry &&
+        storage.get(keyString(one))?.needs?.has(keyString(entry)) === true &&
+        this.fateOf(one) === 'wait',
     );
     return child && { wait: waitWith(child), inDeletion: 'leave at the limit' };
   }
@@ -215,7 +234,7 @@ class Judge implements Fates {
   #password(entry: LeavingEntry): Hold | undefined {
     const found = isConfirmed(entry, this.#snapshot.release) ? undefined : this.passwords.claimFor(entry);
     if (found === undefined) return undefined;
-    const why = `${describe(found.key)} stays, and its workload has read this Secret`;
+    const why = `${describe(found.key)} stays, and its workload has read ${isSecret(entry) ? 'this Secret' : 'a Secret that this owns'}`;
     return {
       wait: { for: 'Claim', why },
       on: { key: found.key },
@@ -278,7 +297,6 @@ class Judge implements Fates {
 }
 
 const timeOf = (ms: number): string => new Date(ms).toISOString();
-const namedBy = (key: ObjectKey): string => `${describe(key)} still names it`;
 
 export function waitForHeir({ name, uid }: Neighbor): Wait {
   return { for: 'Handover', why: `it is handed over to ${name}, which has not applied it yet`, heir: uid };

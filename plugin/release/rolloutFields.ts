@@ -13,6 +13,7 @@ import { judgesStranded } from '../../engine/status/stranded.ts';
 import { rollbackTarget, deadlineMsOf } from '../../engine/rollout/rollout.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
 import { thenText, deadlineOf } from '../../client/lines/deadline.ts';
+import { count } from '../../api/text.ts';
 import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits, the rollout and the prune of a Release, as far as it has them. */
@@ -23,11 +24,15 @@ export function rolloutFields(release: Release, page: Page): string[] {
     ...field(page, 'Pinned', spec.pin && pinText(release, page.now), 'warn'),
     ...(status.allowedDrift ?? []).flatMap((one) => field(page, 'Edited', editedText(one, page.now), 'warn')),
     ...field(page, 'Rollout', status.rollout && rolloutText(release, status.rollout, page.now)),
-    // Ready has the same lines during a deletion.
-    ...(release.metadata.deletionTimestamp === undefined ? unprunedLines(release) : []).flatMap(
-      (line, index) => field(page, index === 0 ? 'Prune' : '', line, 'warn'),
-    ),
+    ...pruneLines(release).flatMap((line, index) => field(page, index === 0 ? 'Prune' : '', line, 'warn')),
   ];
+}
+
+/** The first line has the reason, which names the On-call page. During a deletion, Ready has these lines. */
+function pruneLines(release: Release): string[] {
+  const { unpruned } = release.status ?? {};
+  if (unpruned === undefined || release.metadata.deletionTimestamp !== undefined) return [];
+  return [`${count(unpruned.count, 'object')} not deleted yet (PruneWaiting)`, ...unprunedLines(release)];
 }
 
 /**

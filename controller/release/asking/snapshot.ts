@@ -1,6 +1,7 @@
 import type { InventoryEntry } from '../../../api/inventory.ts';
-import { keyString, storeKey } from '../../../api/object.ts';
+import { keyString, type KubeObject, storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
+import { RenderUnreadable } from '../../../api/storedRender.ts';
 import type { DeletionScope } from '../../../apply/delete/scope.ts';
 import { listingParents, readSurroundings } from '../../../apply/delete/surroundings.ts';
 import { Lineage } from '../../../apply/live/lineage.ts';
@@ -8,7 +9,9 @@ import { mayHoldData, takenBackBy } from '../../../engine/plan/deletion.ts';
 import { isPruned, keepsObjects, removalsIn } from '../../../engine/prune/removal.ts';
 import type { Relative, Snapshot, User } from '../../../engine/prune/snapshot.ts';
 import { wishesOf } from '../../../engine/prune/wishes.ts';
+import { unless } from '../../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { inheritedGraceMs } from './ownRemoval.ts';
 import { askNeighbors } from './round.ts';
 
 export interface Gathering {
@@ -32,7 +35,11 @@ export async function gatherSnapshot(run: ReleaseRun, gathering: Gathering): Pro
   const { relatives: answers = [], asked = new Set<string>() } =
     (await ask({ ...run, release }, gathering)) ?? {};
   const opened = new Set(open);
-  const around = await readSurroundings(scope, entries, (entry) => opened.has(entry));
+  const more = {
+    inheritedGraceMs: current && entries.some(mayHoldData) ? await inheritedGraceMs(run) : undefined,
+    formerRendersOf: (some: readonly InventoryEntry[]) => formerRenders(run, some),
+  };
+  const around = await readSurroundings({ ...scope, ...more }, entries, (entry) => opened.has(entry));
   const parents = await listingParents(scope, open);
   const known = {
     ...around,
@@ -67,6 +74,21 @@ async function ask(
   const occasion = JSON.stringify([release.metadata.generation, own?.renderRef, own?.revision]);
   const start = (ended: AbortSignal) => askNeighbors({ ...run, signal: ended }, open, own);
   return await services.questions.ask(storeKey(release), occasion, start, signal);
+}
+
+/** The store has only the last renders. */
+async function formerRenders(
+  { services, release }: ReleaseRun,
+  entries: readonly InventoryEntry[],
+): Promise<KubeObject[]> {
+  const objects: KubeObject[] = [];
+  for (const renderRef of new Set(entries.map((entry) => entry.renderRef))) {
+    const rendered = await services.renders
+      .load(services.target, release, renderRef)
+      .catch(unless((error) => error instanceof RenderUnreadable));
+    objects.push(...(rendered?.objects ?? []));
+  }
+  return objects;
 }
 
 /** If two Releases have taken an object at once, the other one does not wait for it yet. */

@@ -262,6 +262,12 @@ export const REFUSED: readonly RefusedCase[] = [
     message: 'must be 24h or shorter, for example 30s',
   },
   {
+    name: 'a grace of more than a year',
+    object: release({ syncPolicy: { prune: { grace: '9000h' } } }),
+    path: 'spec.syncPolicy.prune.grace',
+    message: 'must be 8760h or shorter, for example 24h',
+  },
+  {
     name: 'a report interval of less than a second',
     object: release({ healthAssessment: { report: { podSelector: {}, port: 80, interval: '100ms' } } }),
     path: 'spec.healthAssessment.report.interval',

@@ -1,6 +1,7 @@
 // syncPolicy.prune.grace, for storage and for the Releases that have some.
 import { expect, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
+import { timestamp } from '../../../../engine/status/conditions.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
@@ -212,3 +213,53 @@ test('Another set takes a Release during its grace', LONG_ONLY, async () => {
     .toMatchObject({ uid: child?.uid, labels: { 'convoy.kumodo.io/release-set': 'late' } });
   expect(await uids()).toEqual(before);
 });
+
+test('A Release that has adopted its claim has a grace too', LONG_ONLY, async () => {
+  const metadata = { name: 'data', annotations: { 'meta.helm.sh/release-name': 'db' } };
+  const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
+  const created = await releases.cluster.api.must('POST', claims, { ...DATA, metadata });
+  await expect.poll(() => timestamp(new Date())).not.toBe(created.metadata.creationTimestamp);
+  const child = childOf('db', [DATA], GRACE);
+  await install('app', [{ ...child, spec: { ...child.spec, healthAssessment: {} } }]);
+  await releases.ready('Applied', 'db');
+
+  await change('app', []);
+
+  await expect.poll(waits).toEqual({ Release: 'Grace' });
+});
+
+test('A removed child prunes with the grace of its parent', LONG_ONLY, async () => {
+  const files = {
+    'app.yaml': sourceOf(filler('app'), readerOf('db', prunes())),
+    'db.yaml': sourceOf(filler('db'), DATA),
+  };
+  await releases.createConfigMap('files', { data: files });
+  await releases.create(readerOf('app', GRACE).spec);
+  await releases.ready('Applied', 'db');
+
+  await releases.patchConfigMap('files', {
+    data: { 'app.yaml': sourceOf(filler('app')), 'db.yaml': sourceOf(filler('db')) },
+  });
+
+  await expect.poll(() => waits('db')).toEqual({ PersistentVolumeClaim: 'Grace' });
+});
+
+test(
+  'A sibling with the ServiceAccount waits too, and deleting the parent leaves nothing',
+  LONG_ONLY,
+  async () => {
+    const team = childOf('team', [
+      { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'deployer' } },
+    ]);
+    await install('app', [LOGIN, team, childOf('db', [DATA, workloadOf()], GRACE)]);
+    for (const name of ['team', 'db']) await releases.ready('Applied', name);
+
+    await change('app', [LOGIN]);
+    await releases.untilPruneWaits(
+      `Release team in ${releases.namespace} waits: core.convoy.kumodo.io/Release db`,
+    );
+
+    await releases.deleteAndWait();
+    expect(await uids()).toEqual(NONE);
+  },
+);

@@ -7,6 +7,7 @@ import { useReleases } from '../fixture.ts';
 import {
   childOf,
   DATA,
+  filler,
   LOGIN,
   NONE,
   objectsOf,
@@ -187,5 +188,64 @@ test(
 
     await kubectl('delete deployment db');
     await expect.poll(async () => (await uids()).claim).toBeUndefined();
+  },
+);
+
+test('The password of a claim stays if the workload changes to others', LONG_ONLY, async () => {
+  const renamed = JSON.stringify([LOGIN, DATA, workloadOf()]).replaceAll(/:"(login|data)"/g, ':"new-$1"');
+  await install('app', [LOGIN, DATA, workloadOf('Deployment', { replicas: 0 })], prunes({ grace: '1h' }));
+  await change('app', JSON.parse(renamed) as object[]);
+  await releases.sync();
+  await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Secret: 'Claim' });
+});
+
+test(
+  'The password of a claim stays if a user has deleted the workload before the prune',
+  LONG_ONLY,
+  async () => {
+    await install('app', [LOGIN, statefulSetOf('Retain')]);
+    await untilClaimOfTemplate();
+    await releases.suspend();
+    await releases.cluster.kubectl(
+      'delete',
+      'statefulset/db',
+      '--cascade=foreground',
+      '-n',
+      releases.namespace,
+    );
+    await releases.patch({ spec: { suspend: false, source: { inline: sourceOf(filler('app')) } } });
+    await releases.ready('Applied');
+    await expect.poll(waits).toEqual({ Secret: 'Claim' });
+  },
+);
+
+test(
+  'A custom resource waits for the workload and the claim of a Secret that it owns',
+  LONG_ONLY,
+  async () => {
+    const group = `${releases.namespace}.example.com`;
+    await releases.cluster.api.must('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+      metadata: { name: `passwords.${group}` },
+      spec: {
+        ...{ group, scope: 'Namespaced', names: { kind: 'Password', plural: 'passwords' } },
+        versions: [
+          { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } },
+        ],
+      },
+    });
+    const owner = { apiVersion: `${group}/v1`, kind: 'Password', metadata: { name: 'login' } };
+    await install('app', [owner, DATA, workloadOf()], prunes({ grace: '1h' }));
+    const { uid } = (await releases.find('passwords/login', `/apis/${group}/v1`))?.metadata ?? {};
+    const ownerReferences = [{ apiVersion: owner.apiVersion, kind: owner.kind, name: 'login', uid }];
+    await create('secrets', { metadata: { name: 'login', ownerReferences } });
+
+    await change('app', [DATA, workloadOf()]);
+    await expect.poll(waits).toEqual({ Password: 'Workload' });
+    await change('app', []);
+    await releases.sync();
+    await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Claim' });
+
+    expect(await command('prune', 'app')).toMatchObject({ code: 0 });
+    expect(await releases.listed()).toEqual(['app']);
   },
 );

@@ -70,8 +70,13 @@ test('Going back by hand leaves a claim that a later version has only adopted', 
 
 test('A revert leaves a claim that only a bad version has adopted, but not one that a healthy version has', async () => {
   const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
-  await releases.cluster.api.must('POST', claims, claimOf('of-good'));
-  const { metadata } = await releases.cluster.api.must('POST', claims, claimOf('of-bad'));
+  // One that was made by hand would stay in any case.
+  const ofHelm = (name: string) => ({
+    ...claimOf(name),
+    metadata: { name, annotations: { 'meta.helm.sh/release-name': 'db' } },
+  });
+  await releases.cluster.api.must('POST', claims, ofHelm('of-good'));
+  const { metadata } = await releases.cluster.api.must('POST', claims, ofHelm('of-bad'));
   const spec = { healthAssessment: {}, syncPolicy: { prune: { orphaned: true } } };
   await releases.create({ source: { inline: sourceOf(web()) }, ...spec });
   await releases.ready('Applied');

@@ -16,6 +16,7 @@ const KEYS = {
   claim: keyOf('PersistentVolumeClaim'),
   workload: keyOf('StatefulSet', 'db', 'apps'),
   namespace: { ...keyOf('Namespace', 'apps'), namespace: '' },
+  resource: keyOf('Password', 'x', 'example.com'),
   child: keyOf('Release', 'child', 'core.convoy.kumodo.io'),
 };
 type Name = keyof typeof KEYS;
@@ -44,6 +45,7 @@ const USERS = {
   foreign: FOREIGN,
   terminating: { ...FOREIGN, isEnding: true },
   'of a deleted Release': { ...FOREIGN, goesWith: ['1'] },
+  'of the resource': { ...FOREIGN, uids: ['pod', 'resource'] },
   own: { ...FOREIGN, uids: ['pod', 'workload'] },
 } satisfies Record<string, User>;
 
@@ -66,7 +68,8 @@ type Flag =
   | 'deleted by its parent'
   | 'urgent'
   | 'unseen'
-  | 'owned claim';
+  | 'owned claim'
+  | 'in the last render';
 
 interface Case {
   relatives?: (keyof typeof RELATIVES)[];
@@ -111,6 +114,8 @@ function decide(names: Name[], given: Case) {
     relatives: relatives.map((name) => RELATIVES[name]),
     asked: is.includes('unasked') ? setOf() : setOf(...names),
     users: users.map((name) => USERS[name]),
+    former: is.includes('in the last render') ? [user] : [],
+    ownedSecrets: new Map([[keyString(KEYS.resource), [KEYS.secret]]]),
     unseen: new Set(is.includes('unseen') ? ['apps'] : []),
     claims: [{ key: KEYS.claim, owners: is.includes('owned claim') ? ['workload'] : [] }],
     keptForClaims: new Map(
@@ -203,9 +208,11 @@ describe.each<[string, [Case, string, string][]]>([
     ],
   ],
   [
-    'A Secret that an earlier prune has marked',
+    'A Secret whose workload is gone',
     [
       [{ markedAt: 0 }, 'go', 'go'],
+      [{ is: ['in the last render'] }, 'go', 'go'],
+      [{ is: ['in the last render'], storage: ['claim'] }, 'Claim', 'Grace'],
       [{ markedAt: 0, storage: ['claim'] }, 'Claim', 'Grace'],
       [{ markedAt: -1, is: ['listed'] }, 'Claim', 'Confirmation'],
       [{ markedAt: 0, is: ['listed', 'confirmed'] }, 'go', 'go'],
@@ -245,6 +252,19 @@ test.each<[Name[], Case, string[], boolean]>([
     expect(passwords).toEqual(isMarked ? [{ secret: KEYS.secret, claims: ['x'], at: timeOf(0) }] : []);
   },
 );
+
+test.each<[Case, string]>([
+  [{}, 'go'],
+  [{ is: ['named'] }, 'Workload'],
+  [{ users: ['foreign'] }, 'Workload'],
+  [{ users: ['foreign'], leaving: { goesBack: true } }, 'go'],
+  [{ users: ['foreign'], is: ['confirmed by name'] }, 'go'],
+  [{ users: ['of the resource'] }, 'go'],
+  [{ users: ['own'] }, 'Claim'],
+  [{ markedAt: 0 }, 'Claim'],
+])('With %j, a resource that owns a Secret gets %s', (given, expected) => {
+  expect(wordsFor(['resource', 'workload'], given)[0]).toBe(expected);
+});
 
 test('What a Release in its grace needs waits with it', () => {
   expect(wordsFor(['child', 'secret'], { storage: ['child'] })).toEqual(['Grace', 'Object']);

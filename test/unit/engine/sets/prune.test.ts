@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { APPROVE_PRUNE } from '../../../../api/annotations.ts';
+import { API_VERSION } from '../../../../api/group.ts';
 import type { Release } from '../../../../api/release.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { decidePrune } from '../../../../engine/sets/prune.ts';
+
+const TYPE = { apiVersion: API_VERSION, kind: 'Release' } as const;
 
 function pruning(set: ReleaseSet, members: Release[], orphan: Release) {
   const latest = { releases: new Map(members.map((one) => [one.metadata.name, one])), origins: new Map() };
@@ -109,7 +112,7 @@ test.for<
       spec: { prune: { orphaned, max: 1 }, fleet },
       status: { prunes },
     } as unknown as ReleaseSet;
-    const release = (name: string) => ({ metadata: { name, uid: '1' }, spec: { source: {} } }) as Release;
+    const release = (name: string) => ({ ...TYPE, metadata: { name, uid: '1' }, spec: { source: {} } });
     const releases = new Map(heir === undefined ? [] : [[heir, release(heir)]]);
     const latest = { releases, origins: new Map(), unread: unread ?? [] };
     const { deletions, unapproved } = decidePrune(
@@ -119,3 +122,24 @@ test.for<
     expect(deletions.length > 0 ? 'deleted' : unapproved.size > 0 ? 'unapproved' : 'kept').toBe(expected);
   },
 );
+
+test.for([
+  ['has just left', undefined, 7_200_000, 'waits'],
+  ['has left 59 minutes ago', 0, 3_540_000, 'waits'],
+  ['has left an hour ago', 0, 3_600_000, 'is due'],
+] as const)('An orphan with storage and a grace of an hour that %s', ([, sinceMs, nowMs, expected]) => {
+  const graces = [{ uid: '1', since: new Date(sinceMs ?? nowMs).toISOString() }];
+  const status = sinceMs === undefined ? {} : { graces };
+  const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } }, status } as ReleaseSet;
+  const orphans = [{ ...TYPE, metadata: { name: 'old', uid: '1' }, spec: { source: {} } }];
+  const latest = { releases: new Map(), origins: new Map() };
+  const graceMs = new Map([['old', 3_600_000]]);
+
+  const decided = decidePrune(
+    { set, latest, members: [], orphans, graceMs, now: new Date(nowMs) },
+    () => true,
+  );
+
+  expect(decided.status.graces).toEqual(graces);
+  expect(decided.status.prunes === undefined ? 'waits' : 'is due').toBe(expected);
+});
