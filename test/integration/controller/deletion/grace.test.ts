@@ -218,9 +218,10 @@ test('A Release that has adopted its claim has a grace too', LONG_ONLY, async ()
   const metadata = { name: 'data', annotations: { 'meta.helm.sh/release-name': 'db' } };
   const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
   const created = await releases.cluster.api.must('POST', claims, { ...DATA, metadata });
+  await install('app', [childOf('db', [filler('db')], GRACE)]);
+  await releases.ready('Applied', 'db');
   await expect.poll(() => timestamp(new Date())).not.toBe(created.metadata.creationTimestamp);
-  const child = childOf('db', [DATA], GRACE);
-  await install('app', [{ ...child, spec: { ...child.spec, healthAssessment: {} } }]);
+  await change('app', [childOf('db', [DATA], GRACE)]);
   await releases.ready('Applied', 'db');
 
   await change('app', []);
