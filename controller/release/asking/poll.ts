@@ -104,6 +104,12 @@ export class Poll {
       const isAlone = !near.some((one) => !this.#isAsker(one) && sharesRepository(one, this.#run.release));
       await pMap(due, (other) => this.#read(other, isAlone), { concurrency: AT_ONCE });
     }
+    // A Release may have answered about a later commit, which moves its objects on to a member that no set has stored yet.
+    const later = this.#reader.revisionsBeside(this.#options.own?.revision).join();
+    const behind = near
+      .filter(isReleaseSet)
+      .filter((set) => later !== '' && sharesRepository(set, this.#run.release));
+    ofSets.push(...(await pMap(behind, (set) => this.#ofSet(set, later), { concurrency: AT_ONCE })));
     const makers = this.families.makersOf(near.filter((one) => this.#hasTarget(one)));
     return [
       ...ofSets.flat(),
@@ -251,15 +257,16 @@ export class Poll {
   /**
    * The members of a set are its answer: those that it would make now, and those of its stored revision. A Fleet can take days, and a
    * suspension or a conflict longer, so the members that it has not written yet are rendered from these.
+   * @param later revisions that the asking Release does not have. Without them, its own set is not behind it
    */
-  async #ofSet(from: ReleaseSet): Promise<Reply[]> {
+  async #ofSet(from: ReleaseSet, later?: string): Promise<Reply[]> {
     const { release } = this.#run;
     const { generated } = from.status ?? {};
     const isOwn =
       from.metadata.namespace === release.metadata.namespace && isOfSet(release, from.metadata.name);
     const stored = await this.#stored(from, generated);
     if (stored === undefined && isOwn) return [{ from, silence: 'it has not made its Releases yet' }];
-    const unstored = isOwn ? [] : await this.#unstoredOf(from, stored);
+    const unstored = isOwn && later === undefined ? [] : await this.#unstoredOf(from, stored, later);
     const next = [...(stored ?? []), ...(unstored ?? [])];
     const isItself = (one: Release): boolean => storeKey(one) === storeKey(release);
     const isDeleted = release.metadata.deletionTimestamp !== undefined;
@@ -270,10 +277,11 @@ export class Poll {
       isOwn && !isDeleted && revisionNameOf(release) !== generated
         ? await this.#stored(from, revisionNameOf(release))
         : [];
-    const behind = [...next, ...(present ?? [])].filter(
-      (one) => this.#hasTarget(one) && !isItself(one) && digestOf(one) !== digestOf(this.families.find(one)),
-    );
     const [coming, untested] = [new Set(next), new Set(unstored)];
+    const isOther = (one: Release): boolean => !isItself(one) || (isOwn && !isDeleted && untested.has(one));
+    const behind = [...next, ...(present ?? [])].filter(
+      (one) => this.#hasTarget(one) && isOther(one) && digestOf(one) !== digestOf(this.families.find(one)),
+    );
     const ask = async (member: Release): Promise<Reply[]> => {
       const replies = await this.#ofMember(from, member, untested.has(member));
       return replies.filter((reply) => coming.has(member) || !('silence' in reply));
@@ -305,6 +313,7 @@ export class Poll {
   async #unstoredOf(
     from: ReleaseSet,
     stored: readonly Release[] | undefined,
+    later: string | undefined,
   ): Promise<Release[] | undefined> {
     const { services, release } = this.#run;
     const { observedGeneration, conditions } = from.status ?? {};
@@ -314,7 +323,7 @@ export class Poll {
       conditionOf(conditions, 'Ready')?.reason !== 'Conflict';
     if (stored !== undefined && isStored && !isShared) return [];
     const members = await this.#reader
-      .membersOf(from, isShared ? this.#options.own?.revision : undefined)
+      .membersOf(from, isShared ? (later ?? this.#options.own?.revision) : undefined)
       .catch(this.#reader.unlessSilent);
     const known = new Set(stored?.map((one) => `${one.metadata.name} ${digestOf(one) ?? ''}`));
     const unstored = members?.filter((one) => !known.has(`${one.metadata.name} ${digestOf(one) ?? ''}`));

@@ -56,6 +56,13 @@ export class Reader {
     return [...this.#revisions.values()].every(({ size }) => size === 1);
   }
 
+  /** The revisions that this round has fetched, other than those with the commits of this one. */
+  revisionsBeside(revision: string | undefined): string[] {
+    const known = commitsIn(revision);
+    const read = [...this.#revisions.values()].flatMap((revisions) => [...revisions]);
+    return read.filter((one) => commitsIn(one).some((commit) => !known.includes(commit))).sort();
+  }
+
   end(): void {
     this.#run.services.remoteSources.forget(this.#id);
   }

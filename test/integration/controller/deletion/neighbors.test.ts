@@ -114,3 +114,30 @@ test('A neighbor is rendered again only if its files have changed', LONG_ONLY, a
   expect(await rendersOf({ 'app/db.yaml': '', 'apps/web/db.yaml': sourceOf(DATA) })).toBe(2);
   expect(await waits()).toEqual({ PersistentVolumeClaim: 'Handover' });
 });
+
+test(
+  'A claim stays if it moves on from its heir to a member that the own set has not seen',
+  LONG_ONLY,
+  async () => {
+    const { repository, specOf, install } = await served();
+    await repository.commit({ 'app/db.yaml': '', 'apps/web/db.yaml': sourceOf(DATA) });
+    const generators = [{ as: 'app', folders: { source: specOf('').source, include: ['apps/*'] } }];
+    await set.create({
+      generators,
+      template: { metadata: { name: '<< app.name >>' }, spec: specOf('<< app.path >>') },
+    });
+    await set.until('ReleasesReady');
+    await install('app');
+    await releases.suspend();
+    await repository.commit({ 'apps/web/db.yaml': '', 'app/db.yaml': sourceOf(DATA) });
+    await set.edit({ interval: '1s' });
+    await releases.untilPruneWaits('handed over to the Release app', 'web');
+    await set.edit({ suspend: true });
+    await set.until('Suspended');
+
+    await repository.commit({ 'app/db.yaml': '', 'apps/new/db.yaml': sourceOf(DATA) });
+    await releases.sync('look', 'web');
+
+    await releases.untilPruneWaits('handed over to the Release new', 'web');
+  },
+);
