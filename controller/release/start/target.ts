@@ -62,9 +62,11 @@ export async function checkTarget(run: ReleaseRun): Promise<void> {
   // A restored Namespace has its data, although Jobs and kept objects cannot show that.
   const isRestored =
     live !== undefined && isRestoredByVelero(live) && there.every((one) => isJob(one) || one.kept === true);
-  if (isRestored || (await isAnyInstalled(run, witnessesAmong(there))))
-    await stored.write(omit(status, 'target'));
-  else await forgetInstallation(run, { store, inventory }, namespace);
+  if (!isRestored && !(await isAnyInstalled(run, witnessesAmong(there))))
+    await forgetInstallation(run, { store, inventory }, namespace);
+  else if (live === undefined) await stored.write(omit(status, 'target'));
+  // In one write: without a target, a rebuild before the next checkpoint would pass for drift.
+  else await stored.write({ ...status, target: { ...status.target, id: idOf(live) } });
 }
 
 /**

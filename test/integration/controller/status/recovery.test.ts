@@ -1,11 +1,13 @@
 // What the losses of the comparison with helm do not draw.
 import { expect, onTestFinished, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
+import type { ReleaseStatus } from '../../../../api/release.ts';
+import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
 import { lose } from '../../../helm/losses.ts';
 import { createChart, hookJob, setRound } from '../../../sources/chart.ts';
 import { JudgingWebhook } from '../../../support/admissionWebhook.ts';
-import { configMapYaml, readyMessage } from '../../../support/releases.ts';
+import { configMapYaml, readyMessage, releasesPath } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
@@ -130,6 +132,24 @@ test('A restored request to render again makes no new password', LONG_ONLY, asyn
     await releases.ready('Applied');
     expect(await passwordIn()).toBe(password);
   }
+});
+
+test('A Release whose objects are in a restored Namespace is never without a target', async () => {
+  const { api } = releases.cluster;
+  await releases.create({ source: { inline: WITH_JOB }, healthAssessment: {} });
+  const { target } = (await releases.ready('Applied')).status ?? {};
+  await releases.controller.stop();
+  const before = { ...target, id: `sha256:${'0'.repeat(64)}` };
+  await api.must('PATCH', `${releasesPath(releases.namespace)}/app/status`, { status: { target: before } });
+
+  const [seen, stop] = [new Set<string>(), new AbortController()];
+  const note = ({ status }: ApiObject) => void seen.add(JSON.stringify((status as ReleaseStatus).target));
+  const following = api.follow(releasesPath(releases.namespace), note, stop.signal);
+  onTestFinished(() => (stop.abort(), following));
+  await expect.poll(() => seen.size).toBe(1);
+  await releases.startController();
+  await expect.poll(() => seen).toContain(JSON.stringify(target));
+  expect([...seen]).toEqual([before, target].map((one) => JSON.stringify(one)));
 });
 
 test(
