@@ -21,6 +21,8 @@ export interface LocalRun {
   known: KnownResults;
   /** Called before each write. @throws LeadershipOver if the command does not hold its Leases */
   check: () => void;
+  /** Awaited before a rollback replaces the pods of a failed version, with `namespace/name` of the Release. */
+  beforeRollback: (release: string) => Promise<void>;
   /** Called with a Release after a whole reconcile. Only this shows that its status is not from an earlier command. */
   onReconciled: (release: Release) => void;
 }

@@ -1,5 +1,5 @@
 import { RESOURCES } from '../api/group.ts';
-import { storeKey } from '../api/object.ts';
+import { type KubeObject, storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import type { TargetCluster } from '../apply/cluster/cluster.ts';
 import { releaseMessage } from '../engine/notifications/messages.ts';
@@ -20,6 +20,7 @@ import { SetRevisions } from './store/revisions.ts';
 import { Questions } from './observer/questions.ts';
 import { StaleStatuses } from './observer/staleStatuses.ts';
 import { Heirs } from './observer/heirs.ts';
+import { Horizon } from './observer/horizon.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
 import type { Options } from './options.ts';
@@ -74,6 +75,7 @@ export class Controller {
   readonly #manager = new Manager();
   readonly #base: BaseServices;
   readonly #options: ControllerOptions;
+  readonly #horizon: Horizon;
   readonly #queue: ReconcileLoop<Release>;
   readonly #releases: Reflector<Release>;
   readonly #catalogue: FleetCatalogue;
@@ -97,7 +99,9 @@ export class Controller {
       backoff: BACKOFF,
       hooks: base.metrics.queue,
     });
+    this.#horizon = new Horizon(home.client, base.command);
     const releases = reflectorOf<Release>(home.client, RESOURCES.Release, {
+      scope: this.#horizon.releases,
       onFault: this.#fault,
     });
     this.#queue = queue;
@@ -212,7 +216,7 @@ export class Controller {
     const inventories = watchInventoryEdits(
       home.client,
       (owner, state) => this.#loop.inventoryChanged(owner, state),
-      fault,
+      { scope: this.#horizon.inventories, onFault: fault },
     );
     const observer = manager.add(this.#observe(home, fault), remembering);
     const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
@@ -241,7 +245,7 @@ export class Controller {
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
       heirs: new Heirs(this.#releases, wake),
       questions: manager.add(questions, remembering),
-      others: this.#others(),
+      others: this.#others(inventories),
       stale: new StaleStatuses(),
       revisions: new SetRevisions(home.client, log),
       wishes: new KnownWishes(),
@@ -255,8 +259,9 @@ export class Controller {
     };
   }
 
-  #others(): Services['others'] {
+  #others(inventories: Reflector<KubeObject>): Services['others'] {
     return {
+      listed: (signal) => this.#horizon.widen({ releases: this.#releases, inventories }, signal),
       servicesOf: (release) => this.#clusters.of(release),
       readerOf: (maker) => actingFor(maker, this.#services, this.#options.defaultServiceAccount).sourceReader,
       targetOf: (release) => this.#clusters.targetOf(release),

@@ -11,6 +11,7 @@ import {
   withoutTool,
   withOwnFlags,
 } from './otherTools.ts';
+import { rejectHelmForms } from './helmForms.ts';
 import { NOUNS, type Verb, VERBS } from './verbs.ts';
 
 /** A command to run, or the words (of a verb, a noun, or none) whose help is requested. */
@@ -42,6 +43,7 @@ export function commandLine(args: readonly string[]): FoundVerb {
   if (verb !== undefined) rejectOtherMeaning(verb, rest, argv);
   if (error instanceof Error) throw invalidArguments(valueMissing(error), path);
   const parsed = withOwnFlags(path.join(' '), argv);
+  if (verb?.path[0] === 'apply') rejectHelmForms(parsed, rest);
   rejectUnknownFlags(args, parsed, path);
   if (verb === undefined) return { help: path };
   rejectUnsupportedFlags(parsed, verb);

@@ -81,7 +81,10 @@ const TOOLS: readonly string[] = ['helm', 'flux', 'argocd'];
 /** Flags of the other tools that have no value. The parser would take the word after an unknown flag for its value. */
 export const OTHER_SWITCHES: readonly string[] = [
   ...['install', 'i', 'debug', 'devel', 'generate-name', 'g', 'cleanup-on-fail'],
-  ...['rollback-on-failure', 'take-ownership', 'server-side', 'force-conflicts', 'recursive', 'R'],
+  ...['rollback-on-failure', 'server-side', 'force-conflicts', 'recursive', 'R'],
+  ...['dependency-update', 'disable-openapi-validation', 'enable-dns', 'force-replace', 'hide-notes'],
+  ...['hide-secret', 'pass-credentials', 'plain-http', 'render-subchart-notes', 'reset-then-reuse-values'],
+  ...['skip-crds', 'skip-schema-validation', 'recreate-pods', 'kube-insecure-skip-tls-verify'],
   ...['keep-history', 'no-hooks', 'wait-for-jobs', 'with-source', 'verbose', 'grpc-web', 'core', 'insecure'],
 ];
 
@@ -89,30 +92,58 @@ export const OTHER_SWITCHES: readonly string[] = [
 const SAME_FLAGS: Readonly<Record<string, Readonly<Record<string, FlagName | null>>>> = {
   apply: {
     ...{
-      'take-ownership': 'force',
+      'reset-then-reuse-values': 'reuse-values',
       'rollback-on-failure': 'atomic',
       k: 'filename',
       kustomize: 'filename',
     },
     ...{ install: null, i: null, 'wait-for-jobs': null },
     ...{ 'server-side': null, 'force-conflicts': null, recursive: null, R: null },
+    ...{ 'dependency-update': null, 'disable-openapi-validation': null, 'hide-secret': null },
   },
   rollback: { wait: null, 'wait-for-jobs': null },
   delete: { wait: null },
 };
 
-/** Gives such flags our names. One that is switched off stays, and is then rejected: it asks for something else. */
+/** The same for the flags that helm has for each of its commands. Its limits and caches change no result. */
+const GLOBAL_FLAGS: Readonly<Record<string, FlagName | null>> = {
+  ...{ colour: 'color', 'kube-apiserver': 'server', 'kube-token': 'token' },
+  ...{ 'kube-as-user': 'as', 'kube-as-group': 'as-group', 'kube-ca-file': 'certificate-authority' },
+  ...{
+    'kube-insecure-skip-tls-verify': 'insecure-skip-tls-verify',
+    'kube-tls-server-name': 'tls-server-name',
+  },
+  ...{ debug: null, qps: null, 'burst-limit': null, 'content-cache': null, 'repository-cache': null },
+};
+
+/** If one of these is switched off, it asks for something that Convoy does not do. */
+const ALWAYS_ON: ReadonlySet<string> = new Set([
+  'install',
+  'i',
+  'wait',
+  'wait-for-jobs',
+  'server-side',
+  'force-conflicts',
+  'recursive',
+  'R',
+]);
+
+/** Gives such flags our names, and drops those that have no effect. */
 export function withOwnFlags(
   command: string,
   parsed: Readonly<Record<string, unknown>>,
 ): Record<string, unknown> {
   const same = new Map<string, string | null>(
-    Object.entries({ 'kube-context': 'context', ...SAME_FLAGS[command] }),
+    Object.entries({
+      'kube-context': 'context',
+      ...(command in SAME_FLAGS && GLOBAL_FLAGS),
+      ...SAME_FLAGS[command],
+    }),
   );
   const flags = new Map<string, unknown>();
   for (const [given, value] of Object.entries(parsed)) {
     const own = same.get(given);
-    if (own === null && value !== false) continue;
+    if (own === null && (value !== false || !ALWAYS_ON.has(given))) continue;
     const name = own ?? given;
     flags.set(name, flags.has(name) ? [flags.get(name), value].flat() : value);
   }

@@ -83,7 +83,7 @@ export const VERBS: readonly Verb[] = [
       ...['health', 'deadline', 'stable-for', 'rollback', 'prune', 'create-namespace'],
       ...['compatibility', 'delete-hooks', 'allow-empty'],
       ...['wait', 'atomic', 'rerender', 'yes'],
-      ...['retry', 'force', 'timeout', 'dry-run', 'output'],
+      ...['retry', 'take-ownership', 'force', 'timeout', 'dry-run', 'output'],
     ] as const,
     flagTexts: {
       filename: 'Manifests, a folder, a kustomization, a chart, Releases, or - for stdin; repeatable',

@@ -24,6 +24,10 @@ export interface ObjectPreview {
   rendered?: KubeObject;
   /** With `refused`: the answer of the API server. */
   error?: ApplyError;
+  /** With `leave`: it may still be deleted, in this sync or later. */
+  isForNow?: boolean;
+  /** Others share it, so that it does not become an object of the Release. */
+  isLeftToOthers?: boolean;
 }
 
 export interface PreviewScope extends OwnershipScope {
@@ -34,6 +38,8 @@ export interface PreviewScope extends OwnershipScope {
   signal: AbortSignal;
   /** Called for each object that was tested. */
   onTested?: () => void;
+  /** What the caller has read already. An object that is absent, or as the render wants it, then costs no request. */
+  seen?: (key: ObjectKey) => KubeObject | 'absent' | undefined;
 }
 
 /** What the API server says about one object. */

@@ -1,10 +1,10 @@
 import pMap from 'p-map';
 import { withEditsSpared, withIgnoredSpared } from '../../engine/drift/spared.ts';
-import { endsUndo, withoutUndone } from '../../engine/drift/undo.ts';
-import { labelledOwner } from '../../api/ownership.ts';
+import { endsUndo, hasUndoneFields, withoutUndone } from '../../engine/drift/undo.ts';
+import { isOwnedBy, labelledOwner } from '../../api/ownership.ts';
 import { UPDATE_POLICY } from '../../api/annotations.ts';
 import { keyOf, keyString, type KubeObject, versionOf } from '../../api/object.ts';
-import { comparable, cutTo } from '../../engine/drift/comparable.ts';
+import { comparable, cutTo, isAsApplied } from '../../engine/drift/comparable.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import { afterTakeOver, LAST_APPLIED, takenOver } from '../../engine/drift/takeOver.ts';
 import { withoutExported } from '../../engine/drift/exported.ts';
@@ -35,7 +35,11 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
   const { bodies, unknown } = render;
   const purpose = scope.isGoingBack ? 'Pin' : 'Sync';
   const holdersOf = holderFinder({ ...scope, renderRef: render.renderRef, purpose });
+  const served = objectsOfPlan(plan).filter(({ key }) => !unknown.has(keyString(key)));
+  const foregone = served.flatMap((planned) => withoutDryRun(scope, planned) ?? []);
+  const untested = new Set(foregone.map(({ key }) => keyString(key)));
   const tested = await testObjects({
+    isUnchanged: ({ key }) => untested.has(keyString(key)),
     cluster,
     plan: planFor(plan, scope.release),
     isSolvable: async (refusal, key) => (await holdersOf(refusal, key)).some(({ isPruned }) => isPruned),
@@ -56,12 +60,24 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
   const rendered = new Set(objectsOfPlan(plan).map(({ key }) => keyString(key)));
   return [
     ...namespace.filter(({ key }) => !rendered.has(keyString(key))),
+    ...foregone,
     ...previews,
     ...later.map((planned) =>
       creation(planned, 'the cluster does not serve its type: it waits until something installs it'),
     ),
     ...(await previewDeletions(scope)),
   ];
+}
+
+/** The preview of an object that was read already; undefined if only a dry run can tell. */
+function withoutDryRun(scope: PreviewScope, planned: PlannedObject): ObjectPreview | undefined {
+  const live = scope.seen?.(planned.key);
+  if (live === undefined) return undefined;
+  if (live === 'absent')
+    return isNotAppliedAgain(scope, planned) ? preview(planned, 'unchanged') : creation(planned);
+  const isAtRest =
+    isOwnedBy(live, scope.release) && live.metadata.deletionTimestamp === undefined && !hasUndoneFields(live);
+  return isAtRest && isAsApplied(planned.object, live) ? preview(planned, 'unchanged') : undefined;
 }
 
 /** The Namespace of `syncPolicy.createNamespace`, if it does not exist. */
@@ -97,7 +113,10 @@ async function previewObject(scope: PreviewScope, tested: TestedObject): Promise
     if (hasCompletedForPin(scope, planned))
       return preview(planned, 'unchanged', 'it has completed for this version, and does not run again');
     if (sent?.isLeft === true || sent?.notRestored !== undefined)
-      return preview(planned, 'unchanged', ...[sent.notRestored ?? sent.notice ?? []].flat());
+      return {
+        ...preview(planned, 'unchanged', ...[sent.notRestored ?? sent.notice ?? []].flat()),
+        isLeftToOthers: sent.isLeft === true,
+      };
     const found =
       sent === undefined ? asRendered(planned, live) : await compare(scope, planned, { live, sent, isOurs });
     const isAdopted = !isOurs && (found.action === 'change' || found.action === 'unchanged');
@@ -115,8 +134,12 @@ const NOT_SHOWN =
   'fields that kubectl or another tool has set and the source does not have are removed too, and are not shown';
 
 /** An object of a type that is not served yet does not exist. */
-async function readLive({ target }: PreviewScope, planned: PlannedObject): Promise<KubeObject | undefined> {
-  const { key, object } = planned;
+async function readLive(
+  { target, seen }: PreviewScope,
+  { key, object }: PlannedObject,
+): Promise<KubeObject | undefined> {
+  const known = seen?.(key);
+  if (typeof known === 'object') return known;
   const resource = await target.discovery.resourceFor(key.group, key.kind, versionOf(object.apiVersion));
   if (resource === undefined) return undefined;
   return await findLive(target.client, resource, object.metadata).catch(unless(isUnserved));

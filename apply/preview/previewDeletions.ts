@@ -51,6 +51,7 @@ async function preview(
   const listed = inventory?.entries() ?? [];
   const manifests = plan ? objectsOfPlan(plan).map(({ object }) => object) : [];
   const [kept, redundant] = partition(listed, (entry) => wanted.has(keyString(entry)));
+  if (redundant.length === 0) return [];
   const left: ObjectKey[] = [];
   const deletedBefore = new Set<string>();
   const keptUids = new Set(kept.flatMap(({ uid }) => uid ?? []));
@@ -112,16 +113,15 @@ async function verdictsOn(
   }).verdicts;
 }
 
-function withVerdict(
-  decision: DeletionDecision | Unread,
-  verdicts: ReadonlyMap<string, Verdict>,
-): DeletionDecision | Unread {
+function withVerdict(decision: DeletionDecision | Unread, verdicts: ReadonlyMap<string, Verdict>): Decided {
   const { entry, action } = decision;
   const verdict = verdicts.get(keyString(entry));
   if (action !== 'delete' || verdict === undefined || verdict.is === 'go') return decision;
   const why = verdict.is === 'leave' ? verdict.why : `its prune waits: ${verdict.wait.why}`;
-  return { entry, action: 'leave', why };
+  return { entry, action: 'leave', why, waits: verdict.is === 'wait' };
 }
+
+type Decided = (DeletionDecision | Unread) & { waits?: boolean };
 
 /** An object that could not be read, so that it is unknown what a sync does with it. */
 interface Unread {
@@ -146,13 +146,15 @@ async function decideEach(
   }
 }
 
-function previewOf(decision: DeletionDecision | Unread, isPruned: boolean): ObjectPreview[] {
+function previewOf(decision: Decided, isPruned: boolean): ObjectPreview[] {
   const { entry, action } = decision;
   const about = { key: entryKey(entry), wave: entry.wave };
   if (action === 'gone' || action === 'moved') return [];
   if (!isPruned) return [leave(entry, 'set spec.syncPolicy.prune.orphaned to true to have it deleted')];
-  if (action === 'leave')
-    return [leave(entry, decision.why + (decision.isForNow ? ', unless that is deleted too' : ''))];
+  if (action === 'leave') {
+    const left = leave(entry, decision.why + (decision.isForNow ? ', unless that is deleted too' : ''));
+    return [{ ...left, isForNow: decision.isForNow === true || decision.waits === true }];
+  }
   if (action === 'delete') return [{ ...about, action, remarks: [] }];
   if (action === 'wait') {
     const why = `${decision.why} – ${decision.advice}`;

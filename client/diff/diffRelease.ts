@@ -20,6 +20,7 @@ import type { DiffInput } from './input.ts';
 import type { DiffReport, ObjectDiff } from './report.ts';
 import { storedValues } from '../../apply/stored/storedValues.ts';
 import { checkedPlan } from '../render/checkedPlan.ts';
+import type { Upcoming } from './changes.ts';
 
 /** Called with the number of objects that were tested, and that of all. */
 export type OnProgress = (tested: number, all: number) => void;
@@ -40,10 +41,16 @@ export async function diffRelease(
   input: DiffInput,
   onProgress: OnProgress = () => undefined,
 ): Promise<DiffReport> {
-  const { previews, secrecy, hooks, notes, gaps } = await withTarget(session, input.release, (target) =>
-    previewRelease({ session, target }, input, onProgress),
+  return reportOf(
+    await withTarget(session, input.release, (target) =>
+      previewRelease({ session, target }, input, onProgress),
+    ),
   );
-  const { name, namespace = '' } = input.release.metadata;
+}
+
+/** The preview without values of Secrets. */
+export function reportOf({ release, previews, secrecy, hooks, notes, gaps }: ReleasePreview): DiffReport {
+  const { name, namespace = '' } = release.metadata;
   return {
     release: { namespace, name },
     objects: previews.map((preview) => asDiff(preview, secrecy)).sort(byWave),
@@ -53,11 +60,9 @@ export async function diffRelease(
 }
 
 /** The previews have the values of Secrets. */
-export interface ReleasePreview extends Pick<DiffReport, 'notes' | 'gaps'> {
+export interface ReleasePreview extends Upcoming, Pick<DiffReport, 'notes' | 'gaps'> {
   previews: ObjectPreview[];
   hooks: string[];
-  plan: Plan;
-  secrecy: Secrecy;
 }
 
 /** @throws like diffRelease */
@@ -82,8 +87,9 @@ export async function previewRelease(
   inventory?.keep(render.skipped);
   const all = objectsOfPlan(plan).length;
   let tested = 0;
+  const cluster = asTarget(target, session, discovery);
   const previews = await previewSync({
-    target: asTarget(target, session, discovery),
+    target: cluster,
     home: session.client,
     ...{ release, render, plan, inventory },
     isGoingBack: stored !== undefined,
@@ -93,7 +99,7 @@ export async function previewRelease(
   });
   const warnings = [...render.warnings, ...plan.invalid.map(invalidText)];
   return {
-    ...{ previews, plan, secrecy },
+    ...{ previews, target: cluster, release, render, plan, inventory: entries, secrecy },
     hooks:
       stored === undefined ? dueHooks(release, render, plan, previews).map((name) => secrecy.say(name)) : [],
     notes: [...notes, ...(live.notes ?? []), ...warnings.map((warning) => secrecy.say(warning))],

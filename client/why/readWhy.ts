@@ -79,9 +79,9 @@ async function lookInto(session: Session, object: WhyObject, { logs, hide }: Loo
 }
 
 /** Reads the log of one failing container, if it has run. */
-async function readLog(
+export async function readLog(
   session: Session,
-  { key, pods = [] }: WhyObject,
+  { key, pods = [] }: Pick<WhyObject, 'key' | 'pods'>,
   hide: Hide,
 ): Promise<WhyLogs | undefined> {
   const group = 'unreadable' in pods ? undefined : failing(pods);

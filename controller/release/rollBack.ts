@@ -14,6 +14,7 @@ import { firstLines } from '../../api/text.ts';
 import { inOneStep } from '../../engine/rollout/renders.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { endedAs } from '../../api/syncResult.ts';
+import { storeKey } from '../../api/object.ts';
 
 /** Maximum number of objects that a message names. */
 const NAMED = 10;
@@ -34,6 +35,7 @@ export async function rollBack(rolling: Rolling, before: Found): Promise<RolledB
   const why = whyRolloutFailed(run.release, rollout) ?? '';
   const result = { requestResult: endedAs('RolledBack', why), rolloutFailure: why };
   const attempt = to && (await storeRollback(rolling, to.renderRef, { ...before, ...result }));
+  await run.services.command?.beforeRollback(storeKey(run.release));
   await hooks.rolledBack();
   const applied = await applyLastHealthy(rolling, to, before.jobs ?? rolling.jobs).catch(
     (error: unknown): Applied => {

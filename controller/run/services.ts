@@ -91,6 +91,8 @@ export const HOME = '';
 
 /** How a Release reaches those that it asks before it deletes. */
 export interface Others {
+  /** Call it before a decision that depends on other Releases: a command does not watch them until then. */
+  listed(signal: AbortSignal): Promise<void>;
   /** @throws Halt if its cluster is not connected */
   servicesOf(release: Release): Services;
   /** Reads from the home cluster as its ServiceAccount. */

@@ -1,7 +1,7 @@
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import { type KubeObject, metadataWith } from '../../api/object.ts';
 import { type ManagedFields, managedFieldsOf } from '../../engine/drift/mark.ts';
-import type { KubeClient } from '../../kube/client.ts';
+import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type InventoryOwner, ownerOf } from './abandoned.ts';
 import { labelsOf } from '../../api/ownership.ts';
@@ -32,9 +32,8 @@ export function isRestoredShard(shard: KubeObject): boolean {
 export function watchInventoryEdits(
   client: KubeClient,
   onEdit: (owner: InventoryOwner, state: { isEnding: boolean }) => void,
-  onFault: (fault: ReflectorFault) => void,
+  { scope, onFault }: { scope: WatchScope; onFault: (fault: ReflectorFault) => void },
 ): Reflector<KubeObject> {
-  const scope = { metadataOnly: true };
   const transform: (shard: KubeObject) => KubeObject = seen;
   const watch = reflectorOf(client, RESOURCES.ReleaseInventory, { scope, onFault, transform });
   const report = (shard: KubeObject): void => {

@@ -25,6 +25,7 @@ export async function deleteObjects(
   options: DeletionOptions,
 ): Promise<Obstacle | undefined> {
   const { inventory, cause } = options;
+  if (options.entries.length > 0) await run.services.others.listed(run.signal);
   const deleter = new Deleter(run, options);
   const going = await deleter.holdBack(options.entries);
   reportConfirmed(run, going);

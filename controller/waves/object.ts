@@ -1,5 +1,6 @@
 import { FIELD_MANAGER } from '../../api/group.ts';
-import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { keyString, type KubeObject, type ObjectKey, storeKey } from '../../api/object.ts';
+import { labelsOf } from '../../api/ownership.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/object/applyError.ts';
 import { sendObject } from '../../apply/send/updatePolicy.ts';
 import { isConfig } from '../../engine/chart/output.ts';
@@ -30,6 +31,8 @@ export interface Change {
   notRestored?: string;
   /** Why it lacks something that the render has. */
   notice?: string | undefined;
+  /** It existed, and was not an object of this Release. */
+  isAdopted?: boolean;
 }
 
 /** Applies single objects. Collects errors, so that one invalid object does not hide others. */
@@ -145,6 +148,8 @@ export class ObjectApplier {
     // A field that is left to others is not reverted.
     const drift = isApplied && sent.spared === undefined ? tracked.drift : undefined;
     const reverted = tracked?.correcting(sent.digest, drift);
+    // An interrupted reconcile may have applied it without recording its UID.
+    const hadOwnLabels = tracked?.owner === labelsOf(storeKey(this.#run.release));
     tracked?.beginApply();
     try {
       const knownUid = inventory.get(key)?.uid;
@@ -182,6 +187,7 @@ export class ObjectApplier {
         wave,
         action: created ? 'created' : 'configured',
         notice,
+        isAdopted: !created && isLeft !== true && !hadOwnLabels && object.metadata.uid !== knownUid,
         ...(reverted !== undefined && isLeft !== true && isFilled !== true && { reverted }),
         ...(notRestored === undefined ? {} : { notRestored }),
       });

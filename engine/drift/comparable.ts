@@ -1,7 +1,8 @@
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type FieldSet, isLeaf, within } from './fieldSet.ts';
-import { managedFieldsOf } from './mark.ts';
+import { withoutExported } from './exported.ts';
+import { appliedBy, managedFieldsOf } from './mark.ts';
 import { LAST_APPLIED } from './takeOver.ts';
 import { childrenOf, isKeyOf } from './yielded.ts';
 import { isMap, sameJson } from '../objects/value.ts';
@@ -67,6 +68,23 @@ export function isWithin(wanted: unknown, live: unknown): boolean {
   if (!Array.isArray(wanted)) return wanted === null || wanted === live || (live === undefined && !wanted);
   const items: unknown[] = Array.isArray(live) ? live : [];
   return items.length === wanted.length && wanted.every((item, index) => isWithin(item, items[index]));
+}
+
+/** Whether the live object has all values of the manifest, and no others that Convoy has applied. False proves nothing. */
+export function isAsApplied(manifest: KubeObject, live: KubeObject): boolean {
+  const wanted = comparable(withoutExported(manifest));
+  const owned = appliedBy(live, FIELD_MANAGER)?.fieldsV1;
+  if (owned === undefined) return false;
+  return sameJson(withoutEmpty(cutTo(wanted, comparable(live), [owned])), withoutEmpty(wanted));
+}
+
+/** The API server drops the empty lists and the nulls that charts often have, as in `env: []`. */
+function withoutEmpty(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutEmpty);
+  if (!isMap(value)) return value;
+  const isEmpty = (one: unknown): boolean => one === null || (Array.isArray(one) && one.length === 0);
+  const fields = Object.entries(value).filter(([, one]) => !isEmpty(one));
+  return Object.fromEntries(fields.map(([field, one]) => [field, withoutEmpty(one)]));
 }
 
 /** Whether an apply would set or remove a field of the spec. */

@@ -71,7 +71,7 @@ class MissedEvents extends Error {
  * the list, resumes from the last resourceVersion after a disconnect, and lists again if that has expired.
  */
 export class Reflector<T extends KubeObject> {
-  readonly #listWatch: ListWatch<T>;
+  #listWatch: ListWatch<T>;
   readonly #options: ReflectorOptions<T>;
   readonly #clock: Clock;
   readonly #random: Random;
@@ -198,6 +198,13 @@ export class Reflector<T extends KubeObject> {
     await this.#catchUps.wait(what, signal);
   }
 
+  /** Mirrors another collection from now on, and waits until that is listed. @throws as catchUp */
+  async switchTo(listWatch: ListWatch<T>, what: string, signal: AbortSignal): Promise<void> {
+    this.#listWatch = listWatch;
+    this.#restart();
+    await this.#catchUps.wait(what, signal);
+  }
+
   /**
    * Mirrors the collection until `signal` aborts. Errors of the server, handlers and transforms are reported,
    * not thrown. Can only be called once.
@@ -219,10 +226,12 @@ export class Reflector<T extends KubeObject> {
    */
   async #attempt(signal: AbortSignal): Promise<number> {
     let began = Infinity;
+    const listWatch = this.#listWatch;
     if (this.#isOutdated) this.#resourceVersion = undefined;
     this.#isOutdated = false;
     try {
       const from = this.#resourceVersion ?? (await this.#relist(signal));
+      if (listWatch !== this.#listWatch) return 0;
       began = this.#clock.now();
       await (this.#catchUps.areWanted ? this.#watchBriefly(from, signal) : this.#watch(from, signal));
       return this.#clock.now() - began < SHORT_WATCH_MS ? this.#backoff.next() : 0;

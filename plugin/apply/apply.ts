@@ -7,14 +7,15 @@ import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, unless } from '../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { LeaseLost } from '../local/lock.ts';
-import type { SyncView } from '../release/syncPage.ts';
+import type { Release } from '../../api/release.ts';
 import { Driver } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
-import { reportRollouts } from './follow.ts';
 import { asInHelm } from './helmFlags.ts';
 import { commitOf } from './mark.ts';
 import { beginNotes } from './notes.ts';
 import { prepare, type Prepared, wantedAll } from './prepare.ts';
+import type { RolloutView } from './progress.ts';
+import { reportRollouts } from './report.ts';
 import { type Applying, rollOut } from './rollOut.ts';
 import { isRollbackPin } from './wanted.ts';
 
@@ -56,7 +57,7 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
 
   // 3. Write them, and wait until each is ready or has failed.
   const notes = beginNotes(prepared);
-  let ended: SyncView[] = [];
+  let ended: RolloutView[] = [];
   const interrupted = await driver.run(
     { ...workOf(prepared), before: () => createNamespaces(driver, missing) },
     async (run) => {
@@ -67,7 +68,8 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
   if (interrupted !== 0) return interrupted;
 
   // 4. Say how it has ended.
-  const code = await reportRollouts(call, ended, hintsFor);
+  const { local, wait, retry } = call.flags;
+  const code = reportRollouts(call, ended, { isLocal: local, next: stepIfHeld, retries: wait || retry });
   if (code === 0) call.io.stdout.write(await notes());
   return code;
 }
@@ -111,22 +113,13 @@ async function createNamespaces({ session }: Driver, names: readonly string[]): 
       .catch(unless(isAlreadyExists));
 }
 
-function hintsFor({ release }: SyncView): string[] {
-  const {
-    metadata: { name, namespace = '' },
-    spec,
-    status,
-  } = release;
-  if (spec.suspend === true)
-    return [`kubectl convoy release resume ${name} -n ${namespace}, and repeat this command`];
-  if (spec.pin !== undefined)
-    return [
-      ...(isRollbackPin(release) ? ['apply a changed input, which ends the pin'] : []),
-      `to apply this input: kubectl convoy release unpin ${name} -n ${namespace}, and repeat this command`,
-    ];
-  const isOver = status?.rollout?.state === 'RolledBack' || status?.rollout?.state === 'Failed';
-  return [
-    'fix the cause, and repeat the command',
-    ...(isOver ? ['to try the same version again: add --retry'] : []),
-  ];
+function stepIfHeld(release: Release): string | undefined {
+  const { metadata, spec } = release;
+  const named = `${metadata.name} -n ${metadata.namespace ?? ''}`;
+  if (spec.suspend === true) return `kubectl convoy release resume ${named}, and repeat this command`;
+  if (spec.pin === undefined) return undefined;
+  const unpin = `kubectl convoy release unpin ${named}, and repeat this command`;
+  return isRollbackPin(release)
+    ? `change the input, which ends the pin. To apply this input: ${unpin}`
+    : unpin;
 }

@@ -1,7 +1,11 @@
-import { describe, keyString } from '../../api/object.ts';
+import { describe, keyString, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { CliProblem } from '../../client/base/problem.ts';
+import { type Hide, hidingFor, hidingForPod } from '../../client/pods/hiding.ts';
+import { readPods } from '../../client/pods/readPods.ts';
 import type { Session } from '../../client/session/session.ts';
+import { readLog } from '../../client/why/readWhy.ts';
+import { failing, type WhyLogs } from '../../client/why/whyReport.ts';
+import { hookKey } from '../../engine/hooks/chartHook.ts';
 import { podGroupText } from '../../engine/pods/podGroups.ts';
 import { podState } from '../../engine/pods/podState.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
@@ -15,51 +19,80 @@ import type { SyncView } from '../release/syncPage.ts';
 /** A rollout that ends sooner needs no watch of pods (ms). */
 const PATIENCE_MS = 2_000;
 const MAX_NAMESPACES = 5;
+const MAX_OBJECTS = 10;
 /** A pod's name begins with at least this much of the name of its workload. */
 const NAME_START = 50;
 /** How podGroupText begins, after the object. */
 const ABOUT_PODS = /^(.*?): \d+ pods?(?: of another version)?: ([^,:]+(?:, exit code)?)/;
 
-/** Finds out why the pods of one Release fail, while it is rolled out. Each cause is found once. */
+/** Why the pods of one object fail. */
+export interface Cause {
+  /** As it was first found, so that a log has it once. */
+  first: string;
+  text: string;
+  /** Of a container that has crashed. */
+  log?: WhyLogs | undefined;
+}
+
+/** Finds out why the pods of one Release fail, while they still exist: a rollback deletes them, and their logs. */
 export class Causes {
   readonly #session: Session;
   readonly #io: Io;
+  readonly #hide: Hide;
   readonly #stop = new AbortController();
   readonly #pods = new Map<string, Reflector<Pod>>();
   readonly #watching: Promise<void>[] = [];
-  readonly #found = new Map<string, string>();
+  readonly #found = new Map<string, Cause>();
   readonly #seen = new Set<string>();
+  /** The last view from before a rollback. */
+  #view: SyncView | undefined;
+  #reading: Promise<void> = Promise.resolve();
+  #isFinal = false;
 
-  constructor(session: Session, io: Io) {
+  /** @param hide for the secret values of a render that is not stored yet */
+  constructor(session: Session, io: Io, hide: Hide = (text) => text) {
     this.#session = session;
     this.#io = io;
+    this.#hide = hide;
   }
 
-  /** @returns the causes so far, each with the command that shows more in a second line */
-  async look({ release, inventory, since }: SyncView): Promise<string[]> {
-    const now = this.#io.now().getTime();
-    const isDue =
-      now - since >= PATIENCE_MS && release.spec.clusterRef === undefined && !('unreadable' in inventory);
-    const unwell = (isDue ? inventory : []).filter(
-      (one) =>
-        (one.health?.state ?? 'Healthy') !== 'Healthy' &&
-        (one.kind === 'Pod' || workloadOf(one) !== undefined),
-    );
-    const before = this.#seen.size;
-    for (const [namespace, entries] of Map.groupBy(unwell, (one) => one.namespace))
-      for (const pod of this.#podsIn(namespace)) {
-        const { severity, reason } = podState(pod, now);
-        for (const entry of severity === 'failing' ? entries : [])
-          if (pod.metadata.name.startsWith(entry.name.slice(0, NAME_START)))
-            this.#seen.add(`${keyString(entry)} ${pod.metadata.name} ${reason}`);
-      }
-    if (this.#seen.size > before) await this.#read(release);
+  /** @returns the causes so far */
+  async look(view: SyncView): Promise<Cause[]> {
+    const isGoingBack = isTakenBack(view.release);
+    if (!isGoingBack) this.#view = view;
+    // A rollback from before the command has no pods left to look at.
+    else if (this.#view === undefined) return [];
+    if (isGoingBack || view.state.phase === 'failed') await this.readFinally();
+    else if (this.#hasNews(view)) await this.#read();
     return [...this.#found.values()];
+  }
+
+  /** Reads the pods for the last time. */
+  async readFinally(): Promise<void> {
+    const reading = this.#isFinal ? this.#reading : this.#read();
+    this.#isFinal = true;
+    await reading;
   }
 
   async stop(): Promise<void> {
     this.#stop.abort();
     await Promise.all(this.#watching);
+  }
+
+  /** Whether a pod has failed that had not, or has failed again. */
+  #hasNews(view: SyncView): boolean {
+    const now = this.#io.now().getTime();
+    // Its delete policy may remove the Job of a hook as soon as that fails.
+    const isDue = now - view.since >= PATIENCE_MS || hooksOf(view.release).length > 0;
+    const before = this.#seen.size;
+    for (const [namespace, keys] of Map.groupBy(isDue ? suspectsIn(view) : [], (one) => one.namespace))
+      for (const pod of this.#podsIn(namespace)) {
+        const { severity, reason, restarts } = podState(pod, now);
+        for (const key of severity === 'failing' ? keys : [])
+          if (pod.metadata.name.startsWith(key.name.slice(0, NAME_START)))
+            this.#seen.add(`${keyString(key)} ${reason} ${restarts}`);
+      }
+    return this.#seen.size > before;
   }
 
   /** Without the right to watch pods, the cause comes with the result. */
@@ -75,30 +108,68 @@ export class Causes {
     return this.#pods.get(namespace)?.list() ?? [];
   }
 
-  async #read({ metadata: { name, namespace = '' } }: Release): Promise<void> {
-    const [{ readWhy }, { failing, nextStep }] = await Promise.all([
-      import('../../client/why/readWhy.ts'),
-      import('../../client/why/whyReport.ts'),
-    ]);
-    try {
-      const { objects } = await readWhy({ ...this.#session, namespace }, name, {
-        logs: false,
-        now: () => this.#io.now(),
-        warn: () => undefined,
-      });
-      for (const { key, pods = [] } of objects) {
-        const worst = 'unreadable' in pods ? undefined : failing(pods);
-        if (worst?.severity !== 'failing' || worst.isOtherVersion === true) continue;
-        const line = [describe(key), podGroupText(worst), worst.message.replaceAll('\n', ' ')]
-          .filter(Boolean)
-          .join(': ');
-        this.#found.getOrInsertComputed(causeIn(line) ?? '', () => `${line}\n${nextStep({ key, pods })}`);
+  #read(): Promise<void> {
+    return (this.#reading = this.#reading.then(async () => {
+      const view = this.#view;
+      const suspects = view === undefined ? [] : suspectsIn(view);
+      const ids = new Set(suspects.map(keyString));
+      for (const id of this.#found.keys()) if (!ids.has(id)) this.#found.delete(id);
+      if (view === undefined || suspects.length === 0) return;
+      try {
+        const ofRelease = await hidingFor(this.#session, view.release);
+        const hide: Hide = (text) => ofRelease(this.#hide(text));
+        await Promise.all(suspects.slice(0, MAX_OBJECTS).map((key) => this.#readOne(key, hide)));
+      } catch (error) {
+        // The rollout has to go on, and its result names the cause too.
+        if (!(error instanceof KubeError)) throw error;
       }
-    } catch (error) {
-      // The rollout has to go on, and its result names the cause too.
-      if (!(error instanceof CliProblem || error instanceof KubeError)) throw error;
-    }
+    }));
   }
+
+  async #readOne(key: ObjectKey, hideOwn: Hide): Promise<void> {
+    const pods = (await readPods(this.#session, key)) ?? [];
+    const worst = 'unreadable' in pods ? undefined : failing(pods);
+    if (worst?.severity !== 'failing' || worst.isOtherVersion === true) return;
+    const ofPod = await hidingForPod(this.#session, { namespace: key.namespace, name: worst.pod });
+    if (ofPod === undefined) return;
+    const hide: Hide = (text) => ofPod(hideOwn(text));
+    const text = [describe(key), podGroupText(worst), hide(worst.message).replaceAll('\n', ' ')]
+      .filter(Boolean)
+      .join(': ');
+    const log = worst.exitCode === undefined ? undefined : await readLog(this.#session, { key, pods }, hide);
+    const before = this.#found.get(keyString(key));
+    this.#found.set(keyString(key), {
+      first: before !== undefined && causeIn(before.first) === causeIn(text) ? before.first : text,
+      text,
+      log: log === undefined || 'unreadable' in log.lines ? (before?.log ?? log) : log,
+    });
+  }
+}
+
+/** Whether the rollback of a failed version has begun. */
+export function isTakenBack({ spec, status = {} }: Release): boolean {
+  return (
+    spec.pin === undefined && (status.attempt?.kind === 'Rollback' || status.rollout?.state === 'RolledBack')
+  );
+}
+
+/** The objects with pods that keep a Release from being ready. */
+function suspectsIn({ release, inventory }: SyncView): ObjectKey[] {
+  if (release.spec.clusterRef !== undefined) return [];
+  const unwell = ('unreadable' in inventory ? [] : inventory).filter(
+    ({ health, renderRef }) =>
+      (health?.state ?? 'Healthy') !== 'Healthy' && renderRef === release.status?.lastAttempted?.renderRef,
+  );
+  return [...hooksOf(release), ...unwell.filter(hasPods)];
+}
+
+function hooksOf({ status }: Release): ObjectKey[] {
+  const open = status?.hooks?.filter(({ state }) => state === 'Running' || state === 'Failed') ?? [];
+  return open.map(hookKey).filter((key) => key.name !== '' && hasPods(key));
+}
+
+function hasPods(key: ObjectKey): boolean {
+  return key.kind === 'Pod' || workloadOf(key) !== undefined;
 }
 
 /** Identifies the cause in a line about pods. The kubelet has two names for one cause, between its tries and during them. */
@@ -108,24 +179,4 @@ export function causeIn(line: string): string | undefined {
     object &&
     `${object} ${reason.includes('ImagePull') ? 'pull' : /exit code|CrashLoop/.test(reason) ? 'crash' : reason}`
   );
-}
-
-/** The Release for the lines of progress: without what its messages say about pods, and with short digests. */
-export function inShort(release: Release): Release {
-  const { conditions = [], rollout } = release.status ?? {};
-  const short = (message = ''): string =>
-    shortDigests(message)
-      .split('\n')
-      .filter((line) => causeIn(line) === undefined)
-      .join('\n');
-  const status = {
-    ...release.status,
-    conditions: conditions.map((one) => ({ ...one, message: short(one.message) })),
-    ...(rollout && { rollout: { ...rollout, message: short(rollout.message).split('\n')[0] ?? '' } }),
-  };
-  return { ...release, status };
-}
-
-export function shortDigests(text: string): string {
-  return text.replaceAll(/(?<= sha256:\w{12})\w{52}/g, '');
 }

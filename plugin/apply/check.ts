@@ -24,7 +24,8 @@ import { flagsOf, withAssignments } from '../../engine/chart/assignments.ts';
 import { leavesBelow, reachesSecretIn } from '../../engine/chart/secretAssignments.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { KubeError } from '../../kube/transport/errors.ts';
-import { type Changes, changesOf, runningObjects } from './changes.ts';
+import type { Upcoming } from '../../client/diff/changes.ts';
+import { asTarget } from '../../client/session/target.ts';
 import type { Release } from '../../api/release.ts';
 
 /** What is known about a Release before it is written. */
@@ -37,7 +38,8 @@ export interface Checked {
   warnings: string[];
   /** A workload whose pods are ready as soon as they start. */
   untested?: ObjectKey | undefined;
-  changes?: Changes | undefined;
+  /** For the comparison with the cluster. */
+  upcoming?: Upcoming;
   /** Given if a value that the Release shows reaches a Secret. */
   reachesSecret?: ((value: string) => boolean) | undefined;
   /** The name and the version of its chart. */
@@ -104,17 +106,13 @@ export async function check(
     const written = objects.map(keyOf);
     const staying = new Set(written.map(keyString));
     const prunes = spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
-    const running =
-      renderRef === release.status?.lastSuccessful?.renderRef
-        ? undefined
-        : await runningObjects(driver.session, release);
     const reachesSecret = reachesSecretIn(objects);
     const shown = leavesBelow(withAssignments({}, flagsOf(spec.content?.helm ?? {})));
     return {
-      changes:
-        'unreadable' in inventory
-          ? undefined
-          : changesOf({ objects, plan, secrecy }, { inventory, running, prunes }),
+      upcoming: {
+        target: asTarget(driver.session, driver.session, discovery),
+        ...{ release, render: made.render, plan, inventory, secrecy },
+      },
       reachesSecret: shown.some(([, value]) => reachesSecret(String(value))) ? reachesSecret : undefined,
       chart: made.chart?.title,
       notes: () => notesOf(made),

@@ -26,6 +26,7 @@ import { refuseManaged } from './manager.ts';
 import { latestRecord } from '../../source/chart/helmRecords.ts';
 import { findUploads, removeUploads, uploadNames } from './uploads.ts';
 import type { Invocation } from '../cli/command.ts';
+import { refuseOtherNamespace } from './helmTarget.ts';
 
 /** What a deletion does. */
 interface Removal {
@@ -39,6 +40,7 @@ export const deleteRelease = (call: Invocation): Promise<number> =>
   Driver.use(call, async (driver) => {
     const { flags, io, name = '' } = call;
     const { session } = driver;
+    refuseOtherNamespace(call, session);
     const metadata = { name, namespace: session.namespace };
     const found = await driver.find(metadata);
     // An earlier command may have been killed just after the Release was gone.

@@ -24,6 +24,7 @@ import { serverVersion } from '../../kube/serverVersion.ts';
 import { type ObjectMeta, storeKey } from '../../api/object.ts';
 import { ownUser } from '../../kube/reviews.ts';
 import { useOwnLogins } from '../local/logins.ts';
+import { refuseOtherCluster } from './helmTarget.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
@@ -68,7 +69,10 @@ export class Driver {
     const controller = flags.local && !flags.dryRun ? new LocalController() : undefined;
     if (flags.local) useOwnLogins(io);
     try {
-      return await withSession(flags, io.env, (session) => work(new Driver(call, session, controller)));
+      return await withSession(flags, io.env, async (session) => {
+        await refuseOtherCluster(call, session);
+        return await work(new Driver(call, session, controller));
+      });
     } finally {
       await controller?.stop();
     }

@@ -13,7 +13,7 @@ export function isOver({ phase }: SyncState): boolean {
 }
 
 /** If all that have not ended wait for other Releases, and one has failed, they would wait in vain. */
-export function withoutHopeless(views: readonly SyncView[]): SyncView[] {
+export function withoutHopeless<View extends SyncView>(views: readonly View[]): View[] {
   const waits = ({ release, state }: SyncView): boolean =>
     state.phase === 'running' && WAITS_FOR_OTHERS.has(readinessOf(release).reason) && !isNext(release, views);
   const isStuck =

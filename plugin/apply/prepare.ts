@@ -4,20 +4,26 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { findLive } from '../../kube/find.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
 import type { Invocation } from '../cli/command.ts';
 import { earlyTimeout, refuseUnwellDependency } from '../local/limits.ts';
 import { confirmPrunes } from './changes.ts';
 import { check, type Checked } from './check.ts';
 import { type Driver, inOrder } from './drive.ts';
 import type { Named } from './files.ts';
-import { refuseEnding, refuseManaged, refuseNesting, refuseOfHelm } from './manager.ts';
+import { refuseEnding, refuseManaged, refuseNesting } from './manager.ts';
 import { typeInGit } from './remote.ts';
 import { type Wanted, wantedOf } from './wanted.ts';
+import { findChanges, findForeign, type ObjectChange } from '../../client/diff/changes.ts';
+import { DiscoveryIncomplete } from '../../kube/discovery/discovery.ts';
+import { refuseOtherNamespace } from './helmTarget.ts';
+import { mayTakeAll, refuseTakeover } from './takeover.ts';
 
 export interface Prepared {
   wanted: Wanted;
   checked: Checked;
+  /** Undefined if only the controller can render the Release. */
+  changes?: ObjectChange[] | undefined;
 }
 
 /** @returns also the namespaces that the command has to create. @throws CliProblem */
@@ -28,7 +34,7 @@ export async function prepare(
 ): Promise<{ prepared: Prepared[]; missing: string[] }> {
   const { flags, io } = call;
   const releases = all.map(({ release }) => release);
-  const [, prepared, missing] = await inOrder([
+  const [, rendered, missing] = await inOrder([
     driver.requireController(
       all.map(namespaceOf),
       all.flatMap(({ live }) => live ?? []),
@@ -37,9 +43,11 @@ export async function prepare(
     missingNamespaces(call, driver, all),
     driver.readAheadFor(releases),
   ]);
-  for (const { wanted, checked } of flags.force ? [] : prepared) {
-    if (wanted.live !== undefined) await refuseNesting(driver.session, wanted.live, checked.written);
-    await refuseOfHelm(driver, wanted.release, checked.written);
+  const prepared: Prepared[] = [];
+  for (const { wanted, checked } of rendered) {
+    if (wanted.live !== undefined && !flags.force)
+      await refuseNesting(driver.session, wanted.live, checked.written);
+    prepared.push({ wanted, checked, changes: await compare(call, { wanted, checked }) });
   }
   for (const { wanted, checked } of flags.local ? prepared : []) {
     await refuseUnwellDependency(driver, wanted.release, { company: releases, ...checked });
@@ -48,9 +56,26 @@ export async function prepare(
   }
   await confirmPrunes(
     call,
-    prepared.flatMap(({ checked }) => checked.changes?.pruned ?? []),
+    prepared.flatMap(({ changes = [] }) => changes),
   );
   return { prepared, missing };
+}
+
+/** @throws CliProblem if the Release would take what is not its own */
+async function compare({ flags }: Invocation, { wanted, checked }: Prepared): Promise<Prepared['changes']> {
+  const { upcoming, written, deleted } = checked;
+  if (upcoming === undefined) return undefined;
+  const foreign = await findForeign(upcoming);
+  if (!mayTakeAll(wanted, flags)) await refuseTakeover(upcoming, foreign, flags);
+  return await findChanges(upcoming, foreign).catch((error: unknown) => {
+    if (!(error instanceof ApiError || error instanceof DiscoveryIncomplete)) throw error;
+    // This version may be the one that repairs the webhook or the API group that fails.
+    const unknown = { action: 'unknown', remark: upcoming.secrecy.say(error.message) } as const;
+    return [
+      ...written.map((key) => ({ ...unknown, key: upcoming.secrecy.sayKey(key) })),
+      ...deleted.map((key) => ({ ...unknown, key, mayGo: true })),
+    ];
+  });
 }
 
 /** Only a render shows which values reach a Secret. If any do, they leave the Release, which is rendered again. */
@@ -96,6 +121,7 @@ export async function wantedAll(call: Invocation, driver: Driver, named: Named):
   const all = named.releases.length === 0 ? [undefined] : named.releases;
   return await Promise.all(
     all.map(async (written) => {
+      if (written?.metadata.namespace === undefined) refuseOtherNamespace(call, driver.session);
       const { namespace = driver.session.namespace } = written?.metadata ?? {};
       if (namespace !== (flags.namespace ?? namespace))
         throw usageProblem(

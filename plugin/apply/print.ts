@@ -5,7 +5,7 @@ import type { Invocation } from '../cli/command.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { dataText } from '../../client/lines/data.ts';
 import { usageProblem } from '../../client/base/problem.ts';
-import { diffRelease } from '../../client/diff/diffRelease.ts';
+import { previewRelease, reportOf } from '../../client/diff/diffRelease.ts';
 import { diffPage } from '../diff/page.ts';
 import { isInDoubt } from '../../client/diff/report.ts';
 import { documents } from '../print/documents.ts';
@@ -16,6 +16,9 @@ import { readNamed } from './files.ts';
 import { typeInGit } from './remote.ts';
 import { asIfUploaded } from './uploads.ts';
 import { type Wanted, wantedOf } from './wanted.ts';
+import { findForeign } from '../../client/diff/changes.ts';
+import { withTarget } from '../../client/session/target.ts';
+import { mayTakeAll, refuseTakeover } from './takeover.ts';
 
 /** `apply -o yaml`: prints a new Release. It needs no cluster. */
 export async function printRelease(call: Invocation): Promise<number> {
@@ -54,7 +57,7 @@ export async function printRelease(call: Invocation): Promise<number> {
   return 0;
 }
 
-/** `apply --dry-run`: prints what `release diff` would after the Releases are written. @returns 1 if a sync would fail, or may */
+/** `apply --dry-run`: prints what `release diff` would after the Releases are written. @returns 1 if a sync would fail, or may. @throws CliProblem if `apply` would refuse a takeover */
 export async function printDifference(
   { io, paint, width, flags }: Invocation,
   home: Session,
@@ -74,14 +77,16 @@ export async function printDifference(
     const syncPolicy = { createNamespace: {}, ...release.spec.syncPolicy };
     const makesNamespace = flags.createNamespace && release.spec.targetNamespace === undefined;
     const previewed = makesNamespace ? { ...release, spec: { ...release.spec, syncPolicy } } : release;
-    const report = await diffRelease(asIfUploaded(home, uploads), {
-      release: previewed,
-      local: undefined,
-      notes,
-      isAlone: all.length === 1,
+    const session = asIfUploaded(home, uploads);
+    const input = { release: previewed, local: undefined, notes, isAlone: all.length === 1 };
+    await withTarget(session, release, async (target) => {
+      const preview = await previewRelease({ session, target }, input, () => undefined);
+      const report = reportOf(preview);
+      io.stdout.write(textOf(diffPage(report, { now: io.now(), width, paint })));
+      if (isInDoubt(report)) code = 1;
+      if (release.spec.clusterRef === undefined && !mayTakeAll(wanted, flags))
+        await refuseTakeover(preview, await findForeign(preview), flags);
     });
-    io.stdout.write(textOf(diffPage(report, { now: io.now(), width, paint })));
-    if (isInDoubt(report)) code = 1;
   }
   return code;
 }

@@ -5,16 +5,16 @@ import type { Release } from '../../api/release.ts';
 import { printable, wrap } from '../../client/text/text.ts';
 import type { Invocation } from '../cli/command.ts';
 import { textOf } from '../../client/lines/text.ts';
-import type { SyncView } from '../release/syncPage.ts';
 import { changeLines } from './changes.ts';
 import type { Driver, Run } from './drive.ts';
-import { followRollouts, LOG_WIDTH, Unanswered } from './follow.ts';
+import { type Begun, followRollouts, Unanswered } from './follow.ts';
+import type { RolloutView } from './progress.ts';
+import { LOG_WIDTH } from './report.ts';
 import { refuseEnding, refuseManaged } from './manager.ts';
 import { refuseOvertaken, withMark } from './mark.ts';
 import type { Prepared } from './prepare.ts';
 import { storeAndRequest, triesAgain } from './request.ts';
 import { lastingDeadline, protectionsOff, withAllowEmpty, withStability } from './settings.ts';
-import type { Written } from './verdict.ts';
 import type { Wanted } from './wanted.ts';
 import { isSameSpec } from './write.ts';
 
@@ -31,9 +31,9 @@ export async function rollOut(
   driver: Driver,
   run: Run,
   prepared: readonly Prepared[],
-): Promise<SyncView[]> {
-  const written: Written[] = [];
-  for (const one of prepared) written.push(await write(call, driver, one));
+): Promise<RolloutView[]> {
+  const written: Begun[] = [];
+  for (const one of prepared) written.push(await write(call, driver, one, prepared.length > 1));
   const held = written.flatMap(({ release }) => heldView(release, call));
   const others = written.filter(({ release }) => !held.some((view) => view.release === release));
   if (others.length === 0) return held;
@@ -51,8 +51,9 @@ export async function rollOut(
 async function write(
   call: Applying,
   driver: Driver,
-  { wanted: planned, checked }: Prepared,
-): Promise<Written> {
+  { wanted: planned, checked, changes }: Prepared,
+  hasCompany: boolean,
+): Promise<Begun> {
   const { flags } = call;
   const { renderRef, inputs } = checked;
   const wanted = stabilized(
@@ -70,8 +71,25 @@ async function write(
     rerenders: flags.rerender && wanted.live !== undefined,
   };
   const written = await storeAndRequest(driver.session, { ...wanted, release }, known);
-  announce(call, written.release, { wanted, checked });
-  return written;
+  const { metadata, spec } = written.release;
+  const what =
+    wanted.live === undefined
+      ? 'created'
+      : isSameSpec(written.release, wanted.live)
+        ? 'unchanged'
+        : 'updated';
+  const { stdout, stderr } = call.io;
+  stdout.write(`Release ${metadata.name} in ${metadata.namespace ?? ''} is ${what}.\n`);
+  const announce = (): void => {
+    const listed = changes === undefined ? [] : changeLines(changes);
+    const heading = hasCompany && listed.length > 0 ? [`Release ${metadata.name}:`] : [];
+    stdout.write(textOf([...heading, ...listed, ...noteLines(call, written.release, { wanted, checked })]));
+  };
+  if (spec.suspend === true || spec.pin !== undefined)
+    stdout.write(textOf(noteLines(call, written.release, { wanted, checked })));
+  for (const warning of checked.warnings) stderr.write(`Warning: ${printable(warning)}\n`);
+  const { secrecy } = checked.upcoming ?? {};
+  return { ...written, announce, hide: secrecy && ((text) => secrecy.say(text)) };
 }
 
 async function marked(
@@ -92,32 +110,30 @@ async function marked(
   });
 }
 
-function announce(
-  { io, flags }: Invocation,
+function noteLines(
+  { flags }: Invocation,
   stored: Release,
-  { wanted: { live, notes }, checked }: Prepared,
-): void {
-  const { metadata, spec, status } = stored;
-  const what = live === undefined ? 'created' : isSameSpec(stored, live) ? 'unchanged' : 'updated';
+  { wanted: { notes, isFromFile }, checked }: Prepared,
+): string[] {
+  const { status } = stored;
   const isReused =
     status?.chart?.renders.some(
       ({ renderRef, output }) => renderRef === checked.renderRef && output !== undefined,
     ) === true;
   const off = protectionsOff(stored);
   const sentences = [
-    `Release ${metadata.name} in ${metadata.namespace ?? ''} is ${what}.`,
+    ...(checked.upcoming === undefined && !isFromFile
+      ? [
+          'Note: only the controller can render it, so it is not known which objects it changes or takes over.',
+        ]
+      : []),
     ...notes.map((note) => `Note: ${note}.`),
     ...(isReused && !flags.rerender
       ? ['Note: the chart keeps its random values and its lookups; --rerender makes new ones.']
       : []),
     ...(off.length > 0 ? [`Note: ${off.join(', and ')}.`] : []),
   ];
-  const changes =
-    spec.suspend === true || spec.pin !== undefined || checked.changes === undefined
-      ? []
-      : changeLines(checked.changes);
-  io.stdout.write(textOf([...sentences.flatMap((text) => wrap(text, LOG_WIDTH)), ...changes]));
-  for (const warning of checked.warnings) io.stderr.write(`Warning: ${printable(warning)}\n`);
+  return sentences.flatMap((text) => wrap(text, LOG_WIDTH));
 }
 
 function stabilized(wanted: Wanted, untested: ObjectKey | undefined): Wanted {
@@ -146,7 +162,7 @@ async function removeUntouched({ session }: Driver, { metadata }: Release): Prom
 }
 
 /** A Release that does not follow its source, so that waiting would be in vain. */
-function heldView(release: Release, { io }: Invocation): SyncView[] {
+function heldView(release: Release, { io }: Invocation): RolloutView[] {
   const { suspend, suspendReason, pin } = release.spec;
   if (suspend !== true && pin === undefined) return [];
   const [what, reason] = suspend === true ? ['Suspended', suspendReason] : ['Pinned', pin?.reason];
@@ -156,7 +172,7 @@ function heldView(release: Release, { io }: Invocation): SyncView[] {
       release,
       inventory: [],
       state: { phase: 'failed', why },
-      request: undefined,
+      causes: [],
       since: io.now().getTime(),
     },
   ];

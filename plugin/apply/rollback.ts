@@ -13,12 +13,13 @@ import { textOf } from '../../client/lines/text.ts';
 import { printProblem } from '../cli/problemLines.ts';
 import { doubt } from '../diff/diff.ts';
 import { diffPage } from '../diff/page.ts';
-import type { SyncView } from '../release/syncPage.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { Driver } from './drive.ts';
-import { followRollouts, reportRollouts } from './follow.ts';
+import { followRollouts } from './follow.ts';
+import type { RolloutView } from './progress.ts';
+import { reportRollouts } from './report.ts';
 import { refuseEnding } from './manager.ts';
 import { isRollbackPin } from './wanted.ts';
 import { writeRelease } from './write.ts';
@@ -26,6 +27,7 @@ import type { Invocation } from '../cli/command.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
 import { refuseOvertaken, withMark } from './mark.ts';
 import { withoutTimeout } from './settings.ts';
+import { refuseOtherNamespace } from './helmTarget.ts';
 
 /** Ends the mark of a pin that replaces one of `release pin`, so that no `apply` ends it either. */
 const HELD = ',held';
@@ -34,9 +36,10 @@ const HELD = ',held';
 export const rollback = async (call: Invocation): Promise<number> => {
   const { flags, io, name = '' } = call;
   const asked = flags.to === undefined ? undefined : parseReference(flags.to, '--to');
-  let ended: SyncView[] = [];
+  let ended: RolloutView[] = [];
   const code = await Driver.use(call, async (driver) => {
     const { session } = driver;
+    refuseOtherNamespace(call, session);
     const read = await getRelease(session, name);
     await driver.requireController([session.namespace], [read]);
     const inventory = flags.local ? await readInventory(session, read) : [];
@@ -75,10 +78,12 @@ export const rollback = async (call: Invocation): Promise<number> => {
     });
   });
   if (code !== 0) return code;
-  const result = await reportRollouts(call, ended, ({ release }) => [
-    `to choose another version with --to: ${historyCommand(release)}`,
-  ]);
-  for (const { release } of ended) io.stdout.write(wayBack(release, call));
+  const result = reportRollouts(call, ended, {
+    isLocal: flags.local,
+    next: (release) => `it stays pinned. To choose another version with --to: ${historyCommand(release)}`,
+    retries: true,
+  });
+  if (result === 0) for (const { release } of ended) io.stdout.write(wayBack(release, call));
   return result;
 };
 

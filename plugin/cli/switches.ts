@@ -25,10 +25,12 @@ const SWITCHES: ReadonlyMap<string, string> = new Map(
  * @throws CliProblem if it means neither
  */
 export function withPlainSwitch(arg: string): string {
+  if (arg === '--server-side=auto') return '--server-side';
   const [flag = '', given] = arg.split(/=(.*)/s);
   const name = SWITCHES.get(flag);
   if (name === undefined || given === undefined) return arg;
   const value = WORDS.get(arg) ?? given;
   if (ON.test(value) || OFF.test(value)) return `--${name}=${ON.test(value)}`;
-  throw usageProblem(`invalid value ${JSON.stringify(given)} for --${name}`, 'use true or false');
+  const hint = arg === '--wait=hookOnly' ? 'to wait only for hooks: --health=false' : 'use true or false';
+  throw usageProblem(`invalid value ${JSON.stringify(given)} for --${name}`, hint);
 }

@@ -12,6 +12,8 @@ declare function loadKnown(mayGoOn: () => boolean): Promise<void>;
 
 /** Time for its last events and notifications. */
 const STOP_MS = 15_000;
+/** A kubelet that does not send a log must not hold up a rollback. */
+const BEFORE_ROLLBACK_MS = 3_000;
 /** A process that has nothing to do for this time waits for helm, or for a distant server. */
 const IDLE_MS = 12;
 
@@ -21,6 +23,8 @@ export class LocalController {
   readonly #failed = new AbortController();
   readonly #reconciled = new Map<string, Release>();
   #running: Promise<void> | undefined;
+  /** See LocalRun.beforeRollback. By `namespace/name`. */
+  readonly beforeRollback = new Map<string, () => Promise<void>>();
 
   /** Aborts if it ends by itself. */
   get failed(): AbortSignal {
@@ -45,13 +49,18 @@ export class LocalController {
     }
   }
 
-  run(work: Omit<LocalRun, 'onReconciled'>, changed: () => void): void {
+  run(work: Omit<LocalRun, 'onReconciled' | 'beforeRollback'>, changed: () => void): void {
     const onReconciled = (release: Release): void => {
       this.#reconciled.set(storeKey(release), release);
       changed();
     };
+    const beforeRollback = async (release: string): Promise<void> => {
+      const task = this.beforeRollback.get(release);
+      this.beforeRollback.delete(release);
+      if (task !== undefined) await within(task(), BEFORE_ROLLBACK_MS);
+    };
     this.#running = loadProgram('./local.js')
-      .runLocally({ ...work, onReconciled }, this.#stop.signal)
+      .runLocally({ ...work, onReconciled, beforeRollback }, this.#stop.signal)
       .catch((error: unknown) => this.#failed.abort(crashed(error)));
   }
 

@@ -12,7 +12,7 @@ import { type Asked, requestSync, SyncFollower, type SyncState } from '../../cli
 import { showProgress } from '../page/progress.ts';
 import { askedData } from './asked.ts';
 import { askedText } from '../../client/lines/asked.ts';
-import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
+import { doneText, syncLines, syncPage, type RequestView, waitsFor } from './syncPage.ts';
 import { readEnding } from '../../api/syncResult.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
@@ -41,7 +41,7 @@ export async function followSync(invocation: Invocation): Promise<number> {
     const ifGone: SyncState = isDeletion
       ? { phase: 'done' }
       : { phase: 'failed', why: 'the Release was deleted' };
-    const look = (followed: Followed): SyncView => {
+    const look = (followed: Followed): RequestView => {
       const [found] = followed.releases();
       const state = found === undefined ? ifGone : follower.see(found);
       release = found ?? release;
@@ -87,7 +87,7 @@ function silent(call: Invocation): Invocation {
 
 /** @throws CliProblem if the sync has failed */
 async function resultText(
-  view: SyncView,
+  view: RequestView,
   asked: Asked,
   { io, flags: { output } }: Invocation,
 ): Promise<string> {

@@ -119,7 +119,10 @@ function rolloutText(release: Release, rollout: RolloutStatus, now: Date): strin
 
 function probationText({ status = {} }: Release, now: Date): string {
   const left = (probationEnd(status) ?? 0) - now.getTime();
-  return left > 0 ? `\nIt still fails if its pods keep crashing at its deadline, in ${span(left)}.` : '';
+  // After a command with `--local`, no controller looks at the pods.
+  return left > 0 && status.local === undefined
+    ? `\nIt still fails if its pods keep crashing at its deadline, in ${span(left)}.`
+    : '';
 }
 
 function isReplacedByPin({ spec, status = {} }: Release, { renderRef }: RolloutStatus): boolean {

@@ -13,17 +13,17 @@ import { waveLine, waveTable } from '../waves/page.ts';
 import type { SyncState } from '../../client/act/sync.ts';
 import { rolloutFields, rolloutLine } from './rolloutFields.ts';
 
-/** Input for the views of a sync. */
+/** A Release while a command waits for it. */
 export interface SyncView {
   release: Release;
   inventory: InventoryView;
   state: SyncState;
-  /** Undefined for the rollout of a changed spec. */
-  request: Pick<SyncRequest, 'id' | 'force'> | undefined;
   /** When the sync was requested or joined, in milliseconds since the epoch. */
   since: number;
-  /** Why pods fail, as far as the command has shown that. */
-  causes?: readonly string[];
+}
+
+export interface RequestView extends SyncView {
+  request: Pick<SyncRequest, 'id' | 'force'>;
 }
 
 const PHASES: Readonly<Record<SyncState['phase'], string>> = {
@@ -34,13 +34,13 @@ const PHASES: Readonly<Record<SyncState['phase'], string>> = {
 };
 
 /** What `release sync --wait` draws on a terminal: progress, what the sync is waiting for, and the waves. */
-export function syncPage({ release, inventory, state, request, since }: SyncView, page: Page): string[] {
+export function syncPage({ release, inventory, state, since }: SyncView, page: Page): string[] {
   const { name, namespace = '' } = release.metadata;
   const waves = wavesOf(release, inventory, page.now);
   return [
     ...headline(
       page,
-      `${request === undefined ? 'Rollout' : 'Sync'} of ${name} in ${namespace}`,
+      `Sync of ${name} in ${namespace}`,
       ` ${PHASES[state.phase]}: ${progressText(waves)}, ${span(page.now.getTime() - since)}`,
     ),
     ...(state.phase === 'failed' ? [] : paragraph(page, waitsFor(release))),
@@ -50,9 +50,9 @@ export function syncPage({ release, inventory, state, request, since }: SyncView
 }
 
 /** The same view as lines for output that is not a terminal. The text of a line changes only if the state does. */
-export function syncLines({ release, inventory, state, request }: SyncView, now: Date): ProgressLines {
+export function syncLines({ release, inventory, state, request }: RequestView, now: Date): ProgressLines {
   return new Map([
-    ...(request === undefined ? [] : [['sync', `${PHASES[state.phase]} (request ${request.id})`] as const]),
+    ['sync', `${PHASES[state.phase]} (request ${request.id})`],
     ...(state.phase === 'queued'
       ? []
       : wavesOf(release, inventory, now).map((wave) => [`wave ${wave.number}`, waveLine(wave)] as const)),
@@ -90,12 +90,12 @@ export function waitsFor(release: Release): string {
 }
 
 /** Until the new version is being applied, the waves are those of the version before. */
-function wavesOf(release: Release, inventory: InventoryView, now: Date): WaveState[] {
+export function wavesOf(release: Release, inventory: InventoryView, now: Date): WaveState[] {
   if (readinessOf(release).reason === 'WaitingForSync' || release.status?.running !== undefined) return [];
   return waveStates(release, 'unreadable' in inventory ? [] : inventory, now);
 }
 
-function progressText(waves: readonly WaveState[]): string {
+export function progressText(waves: readonly WaveState[]): string {
   const done = waves.filter(({ standing }) => standing.phase === 'done').length;
   return `${done} of ${count(waves.length, 'wave')} done`;
 }

@@ -10,9 +10,14 @@ import { onCluster } from '../controlplane/onCluster.ts';
 import { chartArchive } from '../sources/chart.ts';
 import { say } from './installation.ts';
 import { bench, median, report, rounded, untilSteady } from './measure.ts';
+import pMap from 'p-map';
+import { API_VERSION } from '../../api/group.ts';
+import { ownerLabels } from '../../api/ownership.ts';
+import type { ApiAccess, ApiObject } from '../controlplane/apiAccess.ts';
 
-const BARS = { small: 1.5, large: 0.7 };
+const BARS = { small: 1.5, large: 0.7, crowded: 1.2 };
 const OBJECTS = Number(process.env['BENCH_OBJECTS'] ?? 500);
+const OTHERS = Number(process.env['BENCH_RELEASES'] ?? 2_000);
 const ROUNDS = Number(process.env['BENCH_ROUNDS'] ?? 7);
 
 const TEMPLATE = `{{ range $index := until ${OBJECTS} }}
@@ -22,6 +27,29 @@ kind: ConfigMap
 metadata: {name: settings-{{ $index }}}
 data: {greeting: hello number {{ $index }}}
 {{ end }}`;
+
+/** Copies an installed Release with its status and its inventory. */
+async function crowd(api: ApiAccess): Promise<void> {
+  const firstOf = async (plural: string) =>
+    ((await api.must('GET', `/apis/${API_VERSION}/${plural}?limit=1`))['items'] as ApiObject[])[0];
+  const [release, inventory] = [await firstOf('releases'), await firstOf('releaseinventories')];
+  const root = `/apis/${API_VERSION}/namespaces/${await createNamespace(api, 'others')}`;
+  const copy = async (index: number): Promise<void> => {
+    const name = `other-${index}`;
+    const { metadata } = await api.must('POST', `${root}/releases`, { ...release, metadata: { name } });
+    await api.must('PATCH', `${root}/releases/${name}/status`, { status: release?.['status'] });
+    const own = {
+      name: `${String(metadata.uid)}-0`,
+      labels: ownerLabels({ metadata: { ...metadata, name } }),
+    };
+    await api.must('POST', `${root}/releaseinventories`, { ...inventory, metadata: own });
+  };
+  await pMap(
+    Array.from({ length: OTHERS }, (_, index) => index),
+    copy,
+    { concurrency: 8 },
+  );
+}
 
 await bench(async () => {
   const programs = await ensurePrograms('render', say);
@@ -63,8 +91,14 @@ await bench(async () => {
       // It installs the health rules, which happens once for a cluster.
       const first = await round('small');
       const [small, large] = [await compare('small'), await compare('large.tgz')];
-      const ok = small.ratio <= BARS.small && large.ratio <= BARS.large;
-      const details = { bars: BARS, small, large, objects: OBJECTS, firstMs: rounded(first.convoyMs, 0) };
+      const alone = await compare('small');
+      await crowd(api);
+      // Relative to helm in the same rounds, since the speed of the machine drifts.
+      const beside = await compare('small');
+      const crowded = { ratio: rounded(beside.ratio / alone.ratio), alone, beside, others: OTHERS };
+      const ok = small.ratio <= BARS.small && large.ratio <= BARS.large && crowded.ratio <= BARS.crowded;
+      const firstMs = rounded(first.convoyMs, 0);
+      const details = { bars: BARS, small, large, crowded, objects: OBJECTS, firstMs };
       report({ name: 'local', value: small.ratio, unit: 'x helm', bar: BARS.small, ok, details });
     });
   } finally {

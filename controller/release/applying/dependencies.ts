@@ -32,6 +32,7 @@ export async function unmetDependencies(
   services.dependents.forget(storeKey(release));
   const own = dependenciesOf(release);
   if (own.length === 0 || versions === undefined || since === undefined) return undefined;
+  await services.others.listed(run.signal);
   const known = await readChains(run, own);
   const denied = own.find(({ key }) => known.get(key) === 'unreadable');
   if (denied !== undefined) {

@@ -21,6 +21,8 @@ export async function handOver(
 ): Promise<Findings<'inventory' | 'writeAt'>> {
   const { services, release } = run;
   const { inventory, plan } = current;
+  if (services.command !== undefined && redundantEntries(inventory, plan).length > 0)
+    await services.others.listed(run.signal);
   const waiting = services.heirs.waitingFor(release, { onlyStopped: true });
   const heirs = new Map(waiting.flatMap((heir) => Array.from(heir.awaits, (uid) => [uid, heir] as const)));
   const redundant = heirs.size === 0 ? [] : redundantEntries(inventory, plan);

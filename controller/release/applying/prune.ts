@@ -60,6 +60,7 @@ export async function pruneEntries(
 ): Promise<Obstacle | undefined> {
   const { inventory, plan, purpose } = current;
   const objects = objectsOfPlan(plan);
+  if (given.length > 0) await run.services.others.listed(run.signal);
   const wanted = run.services.heirs.waitingFor(run.release);
   const inUse = namespacesInUse(
     given,

@@ -9,7 +9,7 @@ import type {
   RolloutStatus,
   Stranded,
 } from '../../../api/release.ts';
-import { firstLines } from '../../../api/text.ts';
+import { count, firstLines } from '../../../api/text.ts';
 import { ignoredGates } from '../../../engine/waves/waits.ts';
 import { isSameHook } from '../../../engine/hooks/hook.ts';
 import { invalidText } from '../../../engine/plan/annotations.ts';
@@ -153,11 +153,19 @@ function gistOf({ reason, message: text }: Condition, isCalm: boolean): string {
 
 /** Counts what an apply has done, and reports what users should know about it. */
 export function reportChanges(
-  { services, release }: ReleaseRun,
+  { services, release, redaction }: ReleaseRun,
   render: string,
   applied: AppliedWaves,
 ): void {
   const { name, namespace = '' } = release.metadata;
+  const adopted = applied.changes.filter(({ isAdopted }) => isAdopted === true);
+  if (adopted.length > 0) {
+    const names = firstLines(adopted, 10, ({ key }) => describe(key)).join(', ');
+    const message = redaction.apply(
+      `adopted ${count(adopted.length, 'object')} that existed already: ${names}`,
+    );
+    report(services, release, { type: 'Normal', reason: 'Adopted', action: 'Apply', message }, { render });
+  }
   for (const { key, wave, action, reverted, notice } of applied.changes) {
     services.metrics.applied.inc({ result: action });
     if (notice !== undefined) {

@@ -19,13 +19,13 @@ const release = async () =>
   (await cluster.api.must('GET', `${releasesPath(namespace())}/app`)) as unknown as Release;
 const dataOf = async (name: string) => (await objectsIn(cluster, namespace()))[`ConfigMap/${name}`]?.['data'];
 
-test('A cause is printed once, in short lines, and a timeout holds for one command', async () => {
+test('A cause is printed when it is found and in the report, in short lines, and a timeout holds for one command', async () => {
   await apply(0, '-f', await version(1));
   const said = await apply(1, '-f', await version(2, { fail: 'crash' }), '--atomic', '--timeout=8s');
   expect(said).toMatch(
     /create ConfigMap only-2 .*\n  change apps\/Deployment store .*\n  prune  ConfigMap only-1/,
   );
-  expect(said.match(/CrashLoopBackOff/g), said).toHaveLength(1);
+  expect(said.match(/CrashLoopBackOff/g), said).toHaveLength(2);
   expect(said.split('\n').filter(({ length }) => length > 120)).toEqual([]);
   await apply(0, '-f', await version(3));
   expect((await release()).spec.healthAssessment?.deadline).toBe('5m');

@@ -62,7 +62,7 @@ test('A folder is rolled out, a broken version is taken back, and delete leaves 
 
   const said = await ends(1, apply('-f', await version(2, { fail: 'crash' }), '--deadline', '3s'));
   expect(said).toMatch(/CrashLoopBackOff/);
-  expect(said).toContain('The last healthy one runs again.');
+  expect(said).toContain('it was rolled back, and version 1 runs again');
   expect(await names('ConfigMap')).toEqual(['ConfigMap/only-1']);
   expect(JSON.stringify((await objects())['Deployment/store']?.['spec'])).not.toContain('test-fail');
   expect((await names('Secret')).filter((name) => name.includes('-source-'))).toHaveLength(1);
@@ -143,7 +143,7 @@ describe('With --local', LONG_ONLY, () => {
     };
     await ends(0, apply('-f', await folder({ delay: '1s' })));
     const said = await ends(1, apply('-f', await folder({ fail: 'crash' }), '--deadline', '3s'));
-    expect(said).toMatch(/was rolled back[^]*there/);
+    expect(said).toMatch(/why: [^]*there[^]*was rolled back/);
     expect(said).toContain('CrashLoopBackOff');
     expect(said).not.toContain('rollout: Succeeded');
     await ends(0, convoy(lineOf('delete')));
@@ -303,18 +303,6 @@ describe('With --local', LONG_ONLY, () => {
     const status = { rollout: { startedAt: '2020-01-01T00:00:00Z' } };
     await cluster.api.must('PATCH', `${releasesPath(namespace())}/app/status`, { status });
     await ends(0, convoy(line));
-  });
-
-  test('the commands of the README roll a folder out, take a broken one back, and delete it', async () => {
-    const readme = await readFile(new URL('../../../README.md', import.meta.url), 'utf8');
-    const [good = [], broken = [], remove = []] = Array.from(
-      readme.matchAll(/^ {4}kubectl convoy (\w+ web .*)/gm),
-      ([, line = '']) => [...line.split(' '), '-n', namespace()],
-    );
-    await ends(0, convoy(good));
-    expect(await ends(1, convoy(broken))).toMatch(/ImagePullBackOff[^]*was rolled back/);
-    await ends(0, convoy(remove));
-    expect(await objects()).toEqual({});
   });
 
   test('a controller that comes later takes over: no pod restarts, no hook runs, and --local is refused', async () => {

@@ -8,7 +8,7 @@ import { applied, condition, digest, entry, health } from '../../unit/plugin/rel
 import { createHandmade } from './handmade.ts';
 import type { Content } from '../../../api/release.ts';
 
-const NODE = 'with-logs';
+export const NODE = 'with-logs';
 
 /**
  * Simulates the log endpoint of a kubelet.
@@ -31,11 +31,7 @@ export async function startLogServer(
   return { port: (server.address() as AddressInfo).port, asked };
 }
 
-/** Creates a node with the simulated kubelet, a crashing pod on it, and a Release that has applied the pod. */
-export async function createCrashingPod(
-  api: ApiAccess,
-  { namespace, port, content = {} }: { namespace: string; port: number; content?: Content },
-): Promise<void> {
+export async function createNodeWithLogs(api: ApiAccess, port: number): Promise<void> {
   await api.must('POST', '/api/v1/nodes', {
     metadata: { name: NODE },
     spec: { unschedulable: true },
@@ -47,6 +43,14 @@ export async function createCrashingPod(
     },
   });
   onTestFinished(() => api.must('DELETE', `/api/v1/nodes/${NODE}`).then(() => undefined));
+}
+
+/** Creates a node with the simulated kubelet, a crashing pod on it, and a Release that has applied the pod. */
+export async function createCrashingPod(
+  api: ApiAccess,
+  { namespace, port, content = {} }: { namespace: string; port: number; content?: Content },
+): Promise<void> {
+  await createNodeWithLogs(api, port);
   const pods = `/api/v1/namespaces/${namespace}/pods`;
   await api.must('POST', pods, {
     metadata: { name: 'web', annotations: { 'convoy.kumodo.io/test-fail': 'crash' } },

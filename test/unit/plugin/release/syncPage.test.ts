@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { ChangeLines } from '../../../../plugin/page/progress.ts';
-import { doneText, syncLines, syncPage, type SyncView } from '../../../../plugin/release/syncPage.ts';
+import { doneText, syncLines, syncPage, type RequestView } from '../../../../plugin/release/syncPage.ts';
 import { NOW, waiting } from '../release.ts';
 
 const { release, entries } = waiting();
-const view: SyncView = {
+const view: RequestView = {
   ...{ release, inventory: entries },
   ...{ state: { phase: 'running' }, request: { id: 'r1', force: false }, since: NOW.getTime() - 12_000 },
 };

@@ -1,0 +1,90 @@
+// What `apply` and `rollback` show while they wait. It leaves the outcome to their report.
+import type { Release } from '../../api/release.ts';
+import { deadlineOf, rolloutDeadline } from '../../client/lines/deadline.ts';
+import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
+import { isFailure, readinessOf } from '../../client/state/readiness.ts';
+import { span } from '../../client/text/span.ts';
+import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
+import { rollsBack } from '../../engine/rollout/rollout.ts';
+import { timestamp } from '../../engine/status/conditions.ts';
+import { progressText, type SyncView, waitsFor, wavesOf } from '../release/syncPage.ts';
+import { waveLine, waveTable } from '../waves/page.ts';
+import { type Cause, causeIn, isTakenBack } from './causes.ts';
+import { versionName, withVersionNames } from './versionName.ts';
+
+/** Until then, a log leaves out the states that a quick rollout only passes through (ms). */
+const QUIET_MS = 5_000;
+
+export interface RolloutView extends SyncView {
+  causes: readonly Cause[];
+}
+
+/** The page that a terminal redraws. After a failure, the report takes its place. */
+export function frameOf({ release, inventory, state, since, causes }: RolloutView, page: Page): string[] {
+  if (state.phase === 'failed') return [];
+  const { name, namespace = '' } = release.metadata;
+  const subject = `Rollout of ${name} in ${namespace}`;
+  const took = span(page.now.getTime() - since);
+  if (state.phase === 'queued') return headline(page, subject, ` is waiting for the controller, ${took}`);
+  const waves = isTakenBack(release) ? [] : wavesOf(release, inventory, page.now);
+  const table = waves.length === 0 ? [] : waveTable(waves, page);
+  if (state.phase === 'done') return table;
+  const left = (until: number): string => `in ${span(Math.max(until - page.now.getTime(), 0))}`;
+  const waits = waitsText(release);
+  return [
+    ...headline(page, subject, `: ${waves.length === 0 ? '' : `${progressText(waves)}, `}${took}`),
+    ...(waits === undefined ? [] : paragraph(page, waits)),
+    ...table,
+    ...field(page, 'Rollout', courseText(release, left)),
+    ...causes.flatMap(({ text }) => field(page, 'Cause', text, 'bad')),
+  ];
+}
+
+/** The lines of a log, by their subjects. Each is printed when it changes. */
+export function linesOf(view: RolloutView, now: Date): [string, string][] {
+  const { release, inventory, state, causes, since } = view;
+  if (state.phase === 'queued' || state.phase === 'failed') return [];
+  const waves = isTakenBack(release) || hasFailed(release) ? [] : wavesOf(release, inventory, now);
+  const isRunning = state.phase === 'running';
+  const isSlow = now.getTime() - since >= QUIET_MS;
+  const isHeld = readinessOf(release).reason.startsWith('WaitingFor');
+  const shown = waves.filter(({ standing: { phase } }) => phase !== 'behind' && (isSlow || phase !== 'due'));
+  const lines: (readonly [string, string | undefined])[] = [
+    ...shown.map((wave) => [`wave ${wave.number}`, waveLine(wave)] as const),
+    ['release', isRunning && (isSlow || isHeld) ? waitsText(release) : undefined],
+    ...(isRunning ? causes : []).map(
+      ({ first }, at) => [`cause${at === 0 ? '' : ` ${at + 1}`}`, first] as const,
+    ),
+    ['rollout', isRunning ? courseText(release, (until) => `at ${timestamp(new Date(until))}`) : undefined],
+  ];
+  return lines.flatMap(([about, text]) => (text === undefined ? [] : [[about, text]]));
+}
+
+function hasFailed(release: Release): boolean {
+  return isFailure(readinessOf(release).reason);
+}
+
+/** What the Release waits for, without what its pods say. */
+function waitsText(release: Release): string | undefined {
+  const { status, reason } = readinessOf(release);
+  if (status === 'True' || hasFailed(release) || (isTakenBack(release) && reason !== 'WaitingForHook'))
+    return undefined;
+  const lines = withVersionNames(release, waitsFor(release)).split('\n');
+  return lines.filter((line) => causeIn(line) === undefined).join('\n');
+}
+
+/** What happens next with the version. @param when says a time */
+function courseText(release: Release, when: (until: number) => string): string | undefined {
+  const { rollout, lastHealthy } = release.status ?? {};
+  if (rollout === undefined) return undefined;
+  const earlier = versionName(release, lastHealthy?.renderRef);
+  if (isTakenBack(release)) return `going back to ${earlier}`;
+  const isAhead = rollout.message?.includes(ROLLBACK_AHEAD) === true;
+  const until = isAhead ? deadlineOf(release, rollout) : rolloutDeadline(release)?.until;
+  if (until === undefined) return undefined;
+  const goesBack =
+    rollsBack(release.spec.failurePolicy?.rollback) &&
+    lastHealthy !== undefined &&
+    lastHealthy.renderRef !== rollout.renderRef;
+  return `if it is not healthy ${when(until)}, it ${goesBack ? `goes back to ${earlier}` : 'fails'}`;
+}

@@ -1,0 +1,82 @@
+// The refusal of `apply` to take what is not its own (docs/guides/apply.md, "Objects that exist already").
+import { describe, groupOf, keyString, type ObjectKey } from '../../api/object.ts';
+import { isOwnedByAnother } from '../../api/ownership.ts';
+import { count, firstLines } from '../../api/text.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { type Foreign, type Upcoming, whyUnread } from '../../client/diff/changes.ts';
+import { objectsIn } from '../../engine/chart/output.ts';
+import { readRecord } from '../../engine/chart/helmRecord.ts';
+import { helmReleaseOf, holderOf, needsConsent } from '../../engine/plan/takeover.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
+import { helmRecordOf } from '../../source/chart/helmRecords.ts';
+import type { Flags } from '../cli/flags.ts';
+import type { Wanted } from './wanted.ts';
+
+const NAMED = 20;
+
+/** A Release in a file is reviewed like one in Git, and adopts by its own rules. */
+export function mayTakeAll({ isFromFile }: Wanted, { force }: Flags): boolean {
+  return isFromFile || force;
+}
+
+/**
+ * An object that the user may not read is only named in the list of changes: the controller may have rights that the user lacks.
+ * @throws CliProblem if an object needs `--take-ownership`
+ */
+export async function refuseTakeover(
+  upcoming: Upcoming,
+  foreign: readonly Foreign[],
+  { namespace }: Pick<Flags, 'namespace'>,
+): Promise<void> {
+  const { release, secrecy } = upcoming;
+  const taker = { release, namesNamespace: namespace !== undefined };
+  const marked = foreign.filter(
+    ({ planned, live }) =>
+      !isForbidden(live) && needsConsent(planned, live instanceof ApiError ? undefined : live, taker),
+  );
+  if (marked.length === 0) return;
+  const recorded = await recordedByHelm(upcoming);
+  const taken = marked.filter(({ planned }) => !recorded.has(keyString(planned.key)));
+  if (taken.length === 0) return;
+  const isOfRelease = taken.some(
+    ({ live }) => !(live instanceof ApiError) && isOwnedByAnother(live, release),
+  );
+  const { name, namespace: home = '' } = release.metadata;
+  throw new CliProblem(
+    `Release ${name} in ${home} would take over ${count(taken.length, 'object')}, so nothing was changed`,
+    {
+      why: firstLines(taken, NAMED, (one) => secrecy.say(ownerLine(one))),
+      hints: [
+        'to leave them alone: give your objects other names',
+        'to overwrite them, and to delete them with this Release: add --take-ownership',
+        ...(isOfRelease
+          ? [
+              'another Release also has to give its objects up: see docs/reference/deletion.md, "Moving objects to another Release"',
+            ]
+          : []),
+      ],
+    },
+  );
+}
+
+function ownerLine({ planned: { key }, live }: Foreign): string {
+  if (live instanceof ApiError) return `${describe(key)} may exist, and cannot be read: ${whyUnread(live)}`;
+  const holder = holderOf(live);
+  return `${describe(key)} ${holder === undefined ? 'exists, and has no owner' : `belongs to ${holder}`}`;
+}
+
+/** helm does not check the objects of its last revision, even if somebody has replaced one by hand. */
+async function recordedByHelm({ target, release }: Upcoming): Promise<ReadonlySet<string>> {
+  const { spec, status } = release;
+  if (contentTypeOf(spec, status) !== 'helm' || status?.lastSuccessful !== undefined) return new Set();
+  const own = helmReleaseOf(release);
+  const record = await helmRecordOf(target, own);
+  const { manifest = '' } = (record && readRecord(record.data)) ?? {};
+  const keys = objectsIn([{ text: manifest }]).flatMap(({ apiVersion, kind, metadata }): ObjectKey[] => {
+    const key = { group: groupOf(apiVersion), kind, name: metadata.name };
+    // The manifest does not say whether a kind has namespaces.
+    return ['', metadata.namespace ?? own.namespace].map((namespace) => ({ ...key, namespace }));
+  });
+  return new Set(keys.map(keyString));
+}

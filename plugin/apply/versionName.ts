@@ -1,0 +1,41 @@
+import { commandOf } from '../../api/command.ts';
+import type { Release } from '../../api/release.ts';
+import { shortDigest } from '../../client/text/text.ts';
+import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
+
+/** A render as people know it, such as `version 3 (shop-1.4.0)`. One that was never applied completely has no number. */
+export function versionName(release: Release, renderRef: string | undefined): string {
+  const { history = [], unfinished = [], lastAttempted } = release.status ?? {};
+  const entry = history.find((one) => one.renderRef === renderRef);
+  const isLatest = renderRef === undefined || renderRef === lastAttempted?.renderRef;
+  const { revision = '' } =
+    entry ?? [lastAttempted, ...unfinished].find((one) => one?.renderRef === renderRef) ?? {};
+  const mark = isLatest ? commandOf(release) : undefined;
+  const ofCommand = mark?.generation === release.metadata.generation ? mark?.input : undefined;
+  const input = (entry === undefined ? ofCommand : entry.command?.input) ?? revisionText(revision);
+  const name =
+    entry === undefined ? `${isLatest ? 'the new' : 'an earlier'} version` : `version ${entry.number}`;
+  return input === '' ? name : `${name} (${input})`;
+}
+
+/** The chart version, tag or commit. A digest of content tells nobody anything. */
+function revisionText(revision: string): string {
+  if (revision === BEFORE_TAKEOVER) return 'as before the takeover';
+  return shortDigest(
+    revision
+      .replace(/@?sha256:\w+$/, '')
+      .replace('@sha1:', ', commit ')
+      .replace('sha1:', 'commit '),
+  );
+}
+
+/** Replaces the digests of renders in a message by their names, and shortens all others. */
+export function withVersionNames(release: Release, text: string): string {
+  const { history = [], lastAttempted } = release.status ?? {};
+  const known = new Set([lastAttempted, ...history].map((one) => one?.renderRef));
+  return shortDigest(
+    text.replaceAll(/(?:render |(?<= ))(sha256:\w{64})/g, (whole, renderRef: string) =>
+      known.has(renderRef) ? versionName(release, renderRef) : whole,
+    ),
+  );
+}
