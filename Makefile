@@ -12,17 +12,13 @@ CHECKS := types lint format direction deadcode generated compatible
 tests-naming = $(shell grep -rlwE '$(1)' test --include='*.test.ts')
 TIMED_TESTS = $(sort test/integration/tenants $(call tests-naming,expectWithin))
 DEMO_FLAGS = $(if $(PINNED),,--conda)
-# Programs are built before the tests start, whose time limits a build would exceed. Unit tests get only those that they name;
-# conda.test.ts builds with a fake Go.
-if-named = $(if $(shell grep -rlsE '$(1)' $(TESTS:%=%*) --exclude=conda.test.ts),$(2))
-UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,defaultKubectl,kubectl) \
-  $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
-TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
+BENCHMARKS := $(shell sed -n 's/^\(bench-[a-z-]*\):.*/\1/p' $(firstword $(MAKEFILE_LIST)))
 
-.PHONY: help install demo demo-fleet test test-long test-node test-charts check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry sops debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-set bench-dashboard bench-limits leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-all test-rest test-long test-node test-charts check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry sops debian tools image chart release generate pictures links bench $(BENCHMARKS) leader-kills watch-cuts clean
 
 help:
-	@sed -n -e 's/^#: \(.*\)/\1:/p' -e 's/^\([a-z-]*\):.*## /  make \1~/p' $(firstword $(MAKEFILE_LIST)) | tr '~' '\t' | expand -t 28
+	@sed -n -e 's/^#: \(.*\)/\1:/p' -e 's/^\([a-z-]*\):.*## /  make \1~/p' $(firstword $(MAKEFILE_LIST)) | tr '~' '\t' | expand -t 28 | \
+	  awk -v names='$(BENCHMARKS:bench-%=%)' '{ print } $$2 == "bench" { fflush(); fold = "fold -s -w 90 | sed \"s/^/                            /\""; print names | fold; close(fold) }'
 
 #: Start here
 demo: install build ## a shop applied on a real Kubernetes, live (KEEP=1 leaves it running, PINNED=1 takes nothing from conda-forge)
@@ -31,15 +27,23 @@ demo: install build ## a shop applied on a real Kubernetes, live (KEEP=1 leaves 
 demo-fleet: install build ## a version rolled out to 40 Releases in waves, and a bad one that is stopped
 	@node test/demo/fleet.ts $(DEMO_FLAGS)
 
-test test-long: export CONVOY_TEST_LAG = $(LAG)
-test test-charts: export CONVOY_TEST_CONDA = $(if $(PINNED),,1)
-test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it, LAG=watches,answers,tests provokes races, PINNED=1 takes nothing from conda-forge)
-	@node test/run/main.ts $(TESTS)
+test test-all test-rest test-long: export CONVOY_TEST_LAG = $(LAG)
+test test-all test-rest test-charts: export CONVOY_TEST_CONDA = $(if $(PINNED),,1)
+# Programs are built before the tests start, whose time limits a build would exceed.
+test: install ## the unit tests, and a tour on a real Kubernetes (TESTS=path runs any file or folder instead)
+	@targets="$$(node test/run/targets.ts $(TESTS))"; $(MAKE) --no-print-directory $$targets
+	@CONVOY_TEST_PART=$(if $(TESTS),,first) node test/run/main.ts $(TESTS)
 
 image: ## dist/convoy-image.tar, for installing Convoy on a cluster (ARCH='amd64 arm64')
 	@PATH='$(MACHINE_PATH)' tools/image/make.sh $(ARCH)
 
 #: More tests
+test-all: install build controlplane ## the whole suite, which needs Go, apt and Chromium (LAG=watches,answers,tests provokes races, PINNED=1 takes nothing from conda-forge)
+	@node test/run/main.ts $(TESTS)
+
+test-rest: install build controlplane ## what make test-all adds to make test
+	@CONVOY_TEST_PART=rest node test/run/main.ts
+
 test-long: install build controlplane sops ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)
 	@CONVOY_TEST_LONG=1 CONVOY_TEST_RESUME=$(RESUME) CONVOY_TEST_REPEAT=$(or $(REPEAT),1) node test/run/main.ts $(TESTS)
 
@@ -117,67 +121,70 @@ links: install ## check the links of the docs to other sites, which needs the in
 	@node test/run/externalLinks.ts
 
 #: Benchmarks
-bench-apply: build kubernetes ## 500 ConfigMaps against a bare loop of applies
+bench: ## say what each benchmark measures. Run one as `make bench-NAME`, with one of these names:
+	@sed -n 's/^\(bench-[a-z-]*\):.*#- /  make \1~/p' $(firstword $(MAKEFILE_LIST)) | tr '~' '\t' | expand -t 28
+
+bench-apply: build kubernetes #- 500 ConfigMaps against a bare loop of applies
 	@node test/bench/apply.ts
 
-bench-chart: build kubernetes tools ## charts of 500 and 5,000 objects beside helm: an install, a change of one object, and an offline plan
+bench-chart: build kubernetes tools #- charts of 500 and 5,000 objects beside helm: an install, a change of one object, and an offline plan
 	@node test/bench/chart.ts
 
-bench-local: build kubernetes tools ## apply --local beside helm upgrade --install --wait: the chart of helm create, and 500 objects
+bench-local: build kubernetes tools #- apply --local beside helm upgrade --install --wait: the chart of helm create, also beside 2,000 Releases, and 500 objects
 	@node test/bench/applyLocal.ts
 
-bench-prune: build kubernetes ## 200 Releases on one repository: the requests of a commit, and the time of a prune
+bench-prune: build kubernetes #- 200 Releases on one repository: the requests of a commit, and the time of a prune
 	@node test/bench/prune.ts
 
-bench-many: build kubernetes tools ## 100 Releases of a small chart beside helm: an install and an upgrade
+bench-many: build kubernetes tools #- 100 Releases of a small chart beside helm: an install and an upgrade
 	@node test/bench/many.ts
 
-bench-flux: build kubernetes tools ## charts, a push and gated steps beside Flux (FLUX: a folder with its three controllers and their CRDs)
+bench-flux: build kubernetes tools #- charts, a push and gated steps beside Flux (FLUX: a folder with its three controllers and their CRDs)
 	@node test/bench/flux/main.ts
 
-bench-verify: install registry ## what a signature adds to a fetch, and at rest
+bench-verify: install registry #- what a signature adds to a fetch, and at rest
 	@node test/bench/verify.ts
 
-bench-shards: build kubernetes tools ## 1,000 Releases of a small chart on one shard and on three, and a shard that is killed
+bench-shards: build kubernetes tools #- 1,000 Releases of a small chart on one shard and on three, and a shard that is killed
 	@node test/bench/shards.ts
 
-bench-memory: build kubernetes tools ## large charts that are rendered at once: the memory of all processes (BENCH_CHARTS: archives)
+bench-memory: build kubernetes tools #- large charts that are rendered at once: the memory of all processes (BENCH_CHARTS: archives)
 	@node test/bench/renderMemory.ts
 
-bench-waves: build kubernetes ## 20 gated waves against one, and the time from a wave being ready to the next
+bench-waves: build kubernetes #- 20 gated waves against one, and the time from a wave being ready to the next
 	@node test/bench/waves.ts
 
-bench-cluster-waves: build kubernetes ## 200 Releases that wait for one: how long from its being healthy until each is being applied
+bench-cluster-waves: build kubernetes #- 200 Releases that wait for one: how long from its being healthy until each is being applied
 	@node test/bench/clusterWaves.ts
 
-bench-cli: build kubernetes ## waves status and release get against kubectl get, each as a whole process
+bench-cli: build kubernetes #- waves status and release get against kubectl get, each as a whole process
 	@node test/bench/cli.ts
 
-bench-steady: build kubernetes ## 1,000 Releases of 10 objects while nothing happens, and a restart
+bench-steady: build kubernetes #- 1,000 Releases of 10 objects while nothing happens, and a restart
 	@node test/bench/steady.ts
 
-bench-drift: build kubernetes ## 2,000 objects that somebody edits and deletes: how long until each is put right
+bench-drift: build kubernetes #- 2,000 objects that somebody edits and deletes: how long until each is put right
 	@node test/bench/drift.ts
 
-bench-large: build kubernetes ## 5,000 objects applied, pruned to 10 and deleted: the controller's memory and its answers
+bench-large: build kubernetes #- 5,000 objects applied, pruned to 10 and deleted: the controller's memory and its answers
 	@node test/bench/large.ts
 
-bench-index: build kubernetes tools ## a chart from an index of 50 MB: the time until it is applied, and the memory of all processes
+bench-index: build kubernetes tools #- a chart from an index of 50 MB: the time until it is applied, and the memory of all processes
 	@node test/bench/chartIndex.ts
 
-bench-fleet: build kubernetes ## a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes (BENCH_KIND=Instance: custom resources)
+bench-fleet: build kubernetes #- a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes (BENCH_KIND=Instance: custom resources)
 	@node test/bench/fleet.ts
 
-bench-set: build kubernetes ## sets of 1,000 and 10,000 Releases: time and memory of an expansion with the controller's flags of Node, and requests at rest
+bench-set: build kubernetes #- sets of 1,000 and 10,000 Releases: time and memory of an expansion with the controller's flags of Node, and requests at rest
 	@node --max-semi-space-size=8 --heap-growing-percent=25 test/bench/set.ts
 
-bench-dashboard: build kubernetes ## the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest
+bench-dashboard: build kubernetes #- the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest
 	@node test/bench/dashboard.ts
 
-bench-shared: build kubernetes ## the shared dashboard with 500 Releases and 50 people: watches, the time of a change, and memory
+bench-shared: build kubernetes #- the shared dashboard with 500 Releases and 50 people: watches, the time of a change, and memory
 	@node test/bench/sharedDashboard.ts
 
-bench-limits: install build controlplane sops ## the tests that have limits of time, one at a time, with these limits checked
+bench-limits: install build controlplane sops #- the tests that have limits of time, one at a time, with these limits checked
 	@CONVOY_TEST_LONG=1 CONVOY_TEST_TIMES=1 node test/run/main.ts $(or $(TESTS),$(TIMED_TESTS))
 
 #: Faults

@@ -204,7 +204,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
       ? `kubectl convoy install --grant edit --team ${release.namespace}`
       : `kubectl convoy cluster add ${release.cluster} -n ${release.namespace} --target-context CONTEXT`,
     'Roles, quotas, and objects outside of this namespace need more rights, such as `--grant cluster-admin`.',
-    ...syncAgain(release, 'Convoy retries at the next change or interval. To retry now:'),
+    ...syncAgain(release, 'Convoy may not retry before the next change or interval. To retry now:'),
   ],
   Deleting: ({ name, namespace, hooks, cluster, hasWaitingObjects = false }) =>
     hasFailedDeleteHook(hooks)

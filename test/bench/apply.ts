@@ -14,7 +14,7 @@ import { type CrdLatency, crdToFirstInstance } from './crdLatency.ts';
 import { bench, median, report, rounded, untilSteady } from './measure.ts';
 
 const OBJECTS = Number(process.env['BENCH_OBJECTS'] ?? 500);
-/** BENCH_ROUNDS sets a fixed number of rounds; `make test` uses it to keep the benchmark short. */
+/** BENCH_ROUNDS sets a fixed number of rounds; its test uses it to keep the benchmark short. */
 const FIXED_ROUNDS = process.env['BENCH_ROUNDS'];
 const ROUNDS = { min: Number(FIXED_ROUNDS ?? 5), max: Number(FIXED_ROUNDS ?? 12), steady: 0.03 };
 const RATIO_BAR = 2.2;

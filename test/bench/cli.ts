@@ -12,7 +12,7 @@ import { bench, median, report, rounded, untilSteady } from './measure.ts';
 
 const WAVES = 5;
 const PER_WAVE = 8;
-/** BENCH_ROUNDS sets a fixed number of rounds; `make test` uses it to keep the benchmark short. */
+/** BENCH_ROUNDS sets a fixed number of rounds; its test uses it to keep the benchmark short. */
 const FIXED_ROUNDS = process.env['BENCH_ROUNDS'];
 const ROUNDS = { min: Number(FIXED_ROUNDS ?? 15), max: Number(FIXED_ROUNDS ?? 40), steady: 0.01 };
 const RATIO_BAR = 1.9;

@@ -13,7 +13,7 @@ import { type BenchCluster, onBenchCluster } from './benchCluster.ts';
 import { untilIdle } from './manyReleases.ts';
 import { bench, median, percentile, report, rounded } from './measure.ts';
 
-/** BENCH_RELEASES reduces the number; `make test` uses it to keep the benchmark short. */
+/** BENCH_RELEASES reduces the number; its test uses it to keep the benchmark short. */
 const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 200);
 /** On two cores, of which the API server and etcd need seven tenths for this work. */
 const BAR_MS = 2_500;

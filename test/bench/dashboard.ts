@@ -12,7 +12,7 @@ import { createReleases } from './manyReleases.ts';
 import { bench, report, rounded } from './measure.ts';
 import { MeasuredDashboard, pageUse, untilShown } from './measuredDashboard.ts';
 
-/** These reduce the numbers; `make test` uses them to keep the benchmark short. 0 Releases or members: not measured. */
+/** These reduce the numbers; its test uses them to keep the benchmark short. 0 Releases or members: not measured. */
 const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 500);
 const MEMBERS = Number(process.env['BENCH_MEMBERS'] ?? 10_000);
 const QUIET_SECONDS = Number(process.env['BENCH_SECONDS'] ?? 30);

@@ -6,7 +6,7 @@ import { LiveConfigMaps } from './liveConfigMaps.ts';
 import { createReleases, requestsBetween, untilIdle } from './manyReleases.ts';
 import { bench, median, percentile, report, rounded } from './measure.ts';
 
-/** BENCH_RELEASES and BENCH_EDITS reduce the numbers; `make test` uses them to keep the benchmark short. */
+/** BENCH_RELEASES and BENCH_EDITS reduce the numbers; its test uses them to keep the benchmark short. */
 const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 40);
 const EDITS = Number(process.env['BENCH_EDITS'] ?? 200);
 const OBJECTS = 50;

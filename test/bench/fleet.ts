@@ -19,7 +19,7 @@ import {
 import { metricsOf, requestsBetween, until } from './manyReleases.ts';
 import { bench, report, rounded } from './measure.ts';
 
-/** BENCH_MEMBERS and BENCH_SECONDS reduce the numbers; `make test` uses them to keep the benchmark short. */
+/** BENCH_MEMBERS and BENCH_SECONDS reduce the numbers; its test uses them to keep the benchmark short. */
 const MEMBERS = Number(process.env['BENCH_MEMBERS'] ?? 10_000);
 /** With BENCH_KIND=Instance, the members are custom resources. */
 const KIND = process.env['BENCH_KIND'] === 'Instance' ? INSTANCE_MEMBERS : RELEASE_MEMBERS;

@@ -12,7 +12,7 @@ import { type BenchCluster, onBenchCluster } from './benchCluster.ts';
 import { createReleases, metricsOf, requestsBetween, until, untilIdle } from './manyReleases.ts';
 import { bench, report, rounded } from './measure.ts';
 
-/** BENCH_RELEASES and BENCH_SECONDS reduce the numbers; `make test` uses them to keep the benchmark short. */
+/** BENCH_RELEASES and BENCH_SECONDS reduce the numbers; its test uses them to keep the benchmark short. */
 const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 1_000);
 const QUIET_SECONDS = Number(process.env['BENCH_SECONDS'] ?? 60);
 const FEW = Math.ceil(RELEASES / 10);

@@ -11,7 +11,7 @@ import { gapsBetweenWaves } from './waveGaps.ts';
 
 const WAVES = 20;
 const PER_WAVE = 5;
-/** BENCH_ROUNDS sets a fixed number of rounds; `make test` uses it to keep the benchmark short. */
+/** BENCH_ROUNDS sets a fixed number of rounds; its test uses it to keep the benchmark short. */
 const FIXED_ROUNDS = process.env['BENCH_ROUNDS'];
 const ROUNDS = { min: Number(FIXED_ROUNDS ?? 7), max: Number(FIXED_ROUNDS ?? 15), steady: 0.03 };
 const RATIO_BAR = 1.6;

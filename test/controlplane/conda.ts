@@ -61,7 +61,7 @@ export async function ensureBinariesWithConda(
   return { binDir: assets, apiServerFlags: API_SERVER_FLAGS };
 }
 
-/** Set by `make test`, unless PINNED=1 is. Long tests and benchmarks always use the pinned programs. */
+/** Set by `make test` and `make test-all`, unless PINNED=1 is. Long tests and benchmarks always use the pinned programs. */
 const MAY_USE_CONDA = 'CONVOY_TEST_CONDA';
 
 /** The programs for a control plane whose caller names none. */

@@ -1,6 +1,6 @@
 import { globSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import {
   createVitest,
   type TestCase,
@@ -8,17 +8,18 @@ import {
   type TestSpecification,
   type Vitest,
 } from 'vitest/node';
-import { ensurePrograms } from '../../tools/programs/go.ts';
 import { sized } from '../support/size.ts';
 import { type Clusters, prepareClusters } from './clusters.ts';
 import { countTests, type FileOutcome, summary } from './counts.ts';
 import { Journal } from './journal.ts';
 import { longTests } from './longTests.ts';
+import { isForNewcomers, isUnit, targetsFor } from './needs.ts';
 import { useTable } from './use.ts';
 
 // node test/run/main.ts [PATH...]
 // Runs all tests, or those in the given directories and files. Prints the skipped tests, the failures, and
 // `N passed, N failed` as the last line. If CONVOY_TEST_REPORT is set, the counts are written to this file as JSON.
+// CONVOY_TEST_PART=first runs only the files of `make test`, and CONVOY_TEST_PART=rest only the others.
 // With CONVOY_TEST_RESUME=1, a long run leaves out the files that the last one has passed.
 
 const LOST = 'its process ended before it was done';
@@ -30,6 +31,9 @@ interface Run {
 }
 
 const paths = process.argv.slice(2);
+const part = process.env['CONVOY_TEST_PART'] ?? '';
+// Some tests run this program.
+delete process.env['CONVOY_TEST_PART'];
 const isWholeLongRun = sized({ short: false, long: paths.length === 0 });
 const resume = process.env['CONVOY_TEST_RESUME'] === '1';
 const journal = isWholeLongRun ? new Journal('node_modules/.cache/test-long.jsonl', { resume }) : undefined;
@@ -53,8 +57,9 @@ if (process.env['CONVOY_TEST_TIMES'] !== '1')
   process.env['CONVOY_TEST_CORES_PER_PROGRAM'] ??= String(Math.ceil(availableParallelism() / 3));
 
 // Convoy finds the programs that render charts and kustomizations on the PATH.
-const programs = await ensurePrograms('render', (line) => console.log(line));
-process.env['PATH'] = `${programs}${delimiter}${process.env['PATH'] ?? ''}`;
+const isShort = sized({ short: process.env['CONVOY_TEST_CHARTS'] === undefined, long: false });
+const isNarrow = part === 'first' || (isShort && paths.length > 0 && process.env['CONVOY_TEST_NODE'] !== '1');
+if (!isNarrow || targetsFor(paths).includes('tools')) await import('../support/renderPrograms.ts');
 
 const recorder = {
   onTestModuleEnd: (module: TestModule) => journal?.add(fileOutcome(pathOf(module), module, []), seed),
@@ -72,7 +77,9 @@ const vitest = await createVitest('test', {
   reporters: ['default', recorder, starter],
 });
 await vitest.standalone();
-const found = await vitest.globTestSpecifications(paths);
+const matching = await vitest.globTestSpecifications(paths);
+const isInPart = (path: string): boolean => part === '' || isForNewcomers(path) === (part === 'first');
+const found = matching.filter((specification) => isInPart(pathOf(specification)));
 const specifications = (isWholeLongRun ? longTests(found) : found).filter(
   (specification) => !passedBefore.some(({ path }) => path === pathOf(specification)),
 );
@@ -80,8 +87,16 @@ const specifications = (isWholeLongRun ? longTests(found) : found).filter(
 const outcome = await run(specifications);
 // An error outside of the tests of a file is only known now.
 for (const file of outcome.files) if (file.failures.length > 0) journal?.add(file, seed);
-const table = useTable(vitest.state.getTestModules().map((module) => module.meta()));
+const table = part === 'first' ? [] : useTable(vitest.state.getTestModules().map((module) => module.meta()));
 await vitest.close();
+
+if (part === 'first') {
+  const left = matching.map(pathOf).filter((path) => !isInPart(path));
+  const units = left.filter(isUnit).length;
+  table.push(
+    `left out: ${left.length - units} files of tests on a cluster, and ${units} of unit tests that need programs such as helm. \`make test-all\` runs them`,
+  );
+}
 
 const long = sized({ short: globSync('test/**/*.long.test.ts'), long: [] });
 if (long.length > 0) table.push(`${long.length} files named *.long.test.ts only run in \`make test-long\``);
@@ -137,7 +152,7 @@ function fileOutcome(path: string, module: TestModule | undefined, strays: reado
     path,
     passed: ofState('passed').length,
     skipped: ofState('skipped').map(
-      (test) => test.meta().skippedBecause ?? (isWholeLongRun ? 'they run in `make test`' : `in ${path}`),
+      (test) => test.meta().skippedBecause ?? (isWholeLongRun ? 'they run in `make test-all`' : `in ${path}`),
     ),
     failures: [...failures, ...around, ...(isDone ? [] : [{ test: '', error: LOST }])],
   };

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { randomFrom } from './random.ts';
 import { SEED } from './size.ts';
 
-/** What `make test LAG=watches,answers,tests` makes late, and by how much at most (ms). */
+/** What `make test-all LAG=watches,answers,tests` makes late, and by how much at most (ms). */
 const LONGEST_MS = { watches: 400, answers: 60, tests: 400 };
 export type Lag = keyof typeof LONGEST_MS;
 

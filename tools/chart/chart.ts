@@ -12,6 +12,8 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { readManifests } from '../generate/readManifests.ts';
 import { DASHBOARD_NAME } from '../../api/dashboard.ts';
 import { OF_CONTROLLER } from '../../engine/installation/ownFlags.ts';
+import { withPlaces, withPodValues } from './podValues.ts';
+import { VALUES_SCHEMA } from './schema.ts';
 
 /** The Helm chart that `make chart` writes. */
 const CHART_FOLDER = join(import.meta.dirname, '..', '..', 'dist', 'chart', 'convoy');
@@ -42,6 +44,9 @@ export async function writeChart(
   await writeFile(join(folder, 'Chart.yaml'), stringify({ ...about, kubeVersion: '>=1.30.0-0' }));
   const values = await readFile(join(import.meta.dirname, 'values.yaml'), 'utf8');
   await writeFile(join(folder, 'values.yaml'), values.replace('IMAGE', image));
+  await writeFile(join(folder, 'values.schema.json'), `${JSON.stringify(VALUES_SCHEMA, undefined, 2)}\n`);
+  for (const own of ['network-policy', 'pod-monitor'])
+    await cp(join(import.meta.dirname, 'templates', `${own}.tpl`), join(folder, 'templates', `${own}.yaml`));
   await cp(join(import.meta.dirname, '..', '..', 'LICENSE'), join(folder, 'LICENSE'));
   for (const crd of crds)
     await writeFile(join(folder, 'crds', `${crd.metadata.name}.yaml`), documents([crd]));
@@ -86,7 +91,7 @@ function dashboardTemplate(manifests: Manifests): string {
 
 /** The namespace is created by Helm. */
 function template({ access, programs, webhooks }: ReturnType<typeof installation>): string {
-  const text = documents([...access, ...programs.map(withValues), ...webhooks]);
+  const text = withPodValues(documents([...access, ...programs.map(withPlaces), ...webhooks]));
   return (
     text
       // More entries of a list.
@@ -132,46 +137,6 @@ function template({ access, programs, webhooks }: ReturnType<typeof installation
         '{{- if .Values.webhook.syncWave }}\n$&{{- end }}\n',
       )
   );
-}
-
-type Lists = Partial<Record<'env' | 'volumes' | 'volumeMounts', unknown[]>>;
-
-interface Deployment extends KubeObject {
-  spec: { template: { spec: Lists & { containers: [Lists & { name: string; args: string[] }] } } };
-}
-
-/** Adds places for the values that are not text. */
-function withValues(object: KubeObject): KubeObject {
-  const { spec } = object as Deployment;
-  const { template: pods } = spec;
-  const [own] = pods.spec.containers;
-  const more = (holder: Lists, field: keyof Lists): unknown =>
-    holder[field] === undefined
-      ? `OPTIONAL ${own.name}.${field}`
-      : [...holder[field], `MORE ${own.name}.${field}`];
-  const args = [
-    ...own.args,
-    ...(own.name === 'webhook' ? ['LISTEN'] : []),
-    own.name === 'controller' ? 'DASHBOARD-URL' : `OF-CONTROLLER ${own.name}`,
-    `MORE ${own.name}.args`,
-  ];
-  const podSpec = {
-    ...Object.fromEntries(
-      ['imagePullSecrets', 'nodeSelector', 'tolerations'].map((field) => [field, `OPTIONAL ${field}`]),
-    ),
-    ...pods.spec,
-    containers: [
-      {
-        ...own,
-        imagePullPolicy: 'Never',
-        args,
-        env: more(own, 'env'),
-        volumeMounts: more(own, 'volumeMounts'),
-      },
-    ],
-    volumes: more(pods.spec, 'volumes'),
-  };
-  return { ...object, spec: { ...spec, replicas: 'REPLICAS', template: { ...pods, spec: podSpec } } };
 }
 
 /** The controller mounts it if it exists. */

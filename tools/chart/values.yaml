@@ -20,11 +20,31 @@ controller:
   env: []
   volumes: []
   volumeMounts: []
+  # The memory limit also sets the memory for renders (docs/operation/scaling.md).
+  resources:
+    requests: { cpu: 50m, memory: 128Mi }
+    limits: { memory: 1Gi }
+  podLabels: {}
+  podAnnotations: {}
+  priorityClassName: ''
+  # Each of nodeAffinity and podAntiAffinity replaces its default, which selects Linux on `architectures`, and prefers separate nodes.
+  affinity: {}
+  topologySpreadConstraints: []
 webhook:
   args: []
   env: []
   volumes: []
   volumeMounts: []
+  resources:
+    requests: { cpu: 50m, memory: 128Mi }
+    limits: { memory: 1Gi }
+  podLabels: {}
+  podAnnotations: {}
+  priorityClassName: ''
+  affinity: {}
+  topologySpreadConstraints: []
+  # For clusters whose API server cannot reach the network of the pods. Each replica needs a node on which the port is free.
+  hostNetwork: false
   # The API server has to reach it. On private GKE clusters, 10250 is open.
   port: 8443
   # Gives wave annotations to objects that other tools create. GKE Autopilot refuses it.
@@ -41,3 +61,27 @@ dashboard:
   env: []
   volumes: []
   volumeMounts: []
+  resources:
+    requests: { cpu: 50m, memory: 128Mi }
+    limits: { memory: 1Gi }
+  podLabels: {}
+  podAnnotations: {}
+  priorityClassName: ''
+  affinity: {}
+  topologySpreadConstraints: []
+# One NetworkPolicy for each program. It admits connections only to the ports on which the program listens.
+networkPolicy:
+  enabled: false
+  # Who may connect, as in `from` of a NetworkPolicy. An empty list admits everybody.
+  controllerFrom: []
+  # It must admit your API servers. Otherwise nobody can write a Release.
+  webhookFrom: []
+  dashboardFrom: []
+  # Rules as in `egress` of a NetworkPolicy. An empty list allows all: Convoy needs DNS, its clusters and its sources.
+  egress: []
+# PodMonitors of the Prometheus operator for the controller and the webhook.
+podMonitor:
+  enabled: false
+  # Those by which your Prometheus selects monitors, such as {release: kube-prometheus-stack}.
+  labels: {}
+  interval: ''

@@ -378,7 +378,7 @@ test('A change of the state is announced once, and a countdown never', LONG_ONLY
     .toEqual(['Suspended: Nothing is applied until it is resumed.']);
 });
 
-test('The value of a Secret is in no answer of the server', LONG_ONLY, async () => {
+test('The value of a Secret is in no answer of the server', async () => {
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'key' }, stringData: { key: CANARY } };
   const spec = { source: { inline: JSON.stringify(secret) } };
   await createRelease(cluster.api, { ...at(), spec });

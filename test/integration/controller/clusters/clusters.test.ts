@@ -218,7 +218,7 @@ spec: {type: LoadBalancer, ports: [{port: 80}]}
   );
 });
 
-test('A Secret that a Cluster no longer references can be deleted', LONG_ONLY, async () => {
+test('A Secret that a Cluster no longer references can be deleted', async () => {
   const namespace = await connected();
   await releases.create(onProd(source(namespace)));
   await releases.ready('Applied');
@@ -234,30 +234,26 @@ test('A Secret that a Cluster no longer references can be deleted', LONG_ONLY, a
   await releases.ready('Applied');
 });
 
-test(
-  'A deleted Release whose Cluster references a missing Secret waits for the right one, then leaves nothing behind',
-  LONG_ONLY,
-  async () => {
-    const namespace = await connected();
-    await releases.create(onProd(source(namespace)));
-    await releases.ready('Applied');
-    const { api } = releases.cluster;
-    const name = async (secret: string): Promise<void> => {
-      await api.must('PATCH', `${clustersPath()}/prod`, {
-        spec: { kubeconfig: { secretRef: { name: secret } } },
-      });
-    };
-    await name('misspelt');
-    await clusterIs('KubeconfigMissing');
-    await api.must('DELETE', `/apis/${API_VERSION}/namespaces/${releases.namespace}/releases/${NAME}`);
-    expect(readyMessage(await releases.ready('Deleting'))).toContain('Secret misspelt does not exist');
-    await name('prod');
-    await releases.untilGone('releases.core.convoy.kumodo.io', NAME);
-    expect((await target().api.request('GET', `/api/v1/namespaces/${namespace}/configmaps/web`)).status).toBe(
-      404,
-    );
-  },
-);
+test('A deleted Release whose Cluster references a missing Secret waits for the right one, then leaves nothing behind', async () => {
+  const namespace = await connected();
+  await releases.create(onProd(source(namespace)));
+  await releases.ready('Applied');
+  const { api } = releases.cluster;
+  const name = async (secret: string): Promise<void> => {
+    await api.must('PATCH', `${clustersPath()}/prod`, {
+      spec: { kubeconfig: { secretRef: { name: secret } } },
+    });
+  };
+  await name('misspelt');
+  await clusterIs('KubeconfigMissing');
+  await api.must('DELETE', `/apis/${API_VERSION}/namespaces/${releases.namespace}/releases/${NAME}`);
+  expect(readyMessage(await releases.ready('Deleting'))).toContain('Secret misspelt does not exist');
+  await name('prod');
+  await releases.untilGone('releases.core.convoy.kumodo.io', NAME);
+  expect((await target().api.request('GET', `/api/v1/namespaces/${namespace}/configmaps/web`)).status).toBe(
+    404,
+  );
+});
 
 test('A Release whose Cluster was deleted by force can still be deleted, and reports what it leaves behind', async () => {
   const namespace = await connected();

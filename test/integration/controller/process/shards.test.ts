@@ -158,29 +158,25 @@ test('If a shard is down, its Releases wait for it, and all others are applied',
   expect(await writersOf('configmaps', held)).toEqual([userOf(0)]);
 });
 
-test(
-  'A kubeconfig Secret is protected as long as a Cluster of any shard needs it, and everything can be deleted',
-  LONG_ONLY,
-  async () => {
-    const isHeld = async (): Promise<boolean> => {
-      const { metadata } = await cluster.api.must('GET', `${SECRETS}/kubeconfig`);
-      return ((metadata['finalizers'] ?? []) as string[]).includes(FINALIZER);
-    };
-    const remove = async (gone: readonly Placed[]): Promise<void> => {
-      expect(gone).not.toEqual([]);
-      for (const { name } of gone) await cluster.api.must('DELETE', `${releasesPath(NAMESPACE)}/${name}`);
-      for (const { name } of gone) await cluster.api.waitForGone(releasesPath(NAMESPACE), name);
-    };
-    const [first = [], second = []] = INDEXES.map((index) =>
-      RELEASES.filter(({ cluster, shard }) => REMOTE.has(cluster) && shard === index),
-    );
-    await remove(first);
-    expect(await isHeld()).toBe(true);
-    await remove(second);
-    await expect.poll(isHeld).toBe(false);
-    await remove(RELEASES.filter(({ cluster }) => !REMOTE.has(cluster)));
-    const { items } = await cluster.api.must('GET', `/api/v1/namespaces/${NAMESPACE}/configmaps`);
-    const left = (items as { metadata: { name: string } }[]).map(({ metadata }) => metadata.name);
-    expect(left.filter((name) => RELEASES.some((release) => release.name === name))).toEqual([]);
-  },
-);
+test('A kubeconfig Secret is protected as long as a Cluster of any shard needs it, and everything can be deleted', async () => {
+  const isHeld = async (): Promise<boolean> => {
+    const { metadata } = await cluster.api.must('GET', `${SECRETS}/kubeconfig`);
+    return ((metadata['finalizers'] ?? []) as string[]).includes(FINALIZER);
+  };
+  const remove = async (gone: readonly Placed[]): Promise<void> => {
+    expect(gone).not.toEqual([]);
+    for (const { name } of gone) await cluster.api.must('DELETE', `${releasesPath(NAMESPACE)}/${name}`);
+    for (const { name } of gone) await cluster.api.waitForGone(releasesPath(NAMESPACE), name);
+  };
+  const [first = [], second = []] = INDEXES.map((index) =>
+    RELEASES.filter(({ cluster, shard }) => REMOTE.has(cluster) && shard === index),
+  );
+  await remove(first);
+  expect(await isHeld()).toBe(true);
+  await remove(second);
+  await expect.poll(isHeld).toBe(false);
+  await remove(RELEASES.filter(({ cluster }) => !REMOTE.has(cluster)));
+  const { items } = await cluster.api.must('GET', `/api/v1/namespaces/${NAMESPACE}/configmaps`);
+  const left = (items as { metadata: { name: string } }[]).map(({ metadata }) => metadata.name);
+  expect(left.filter((name) => RELEASES.some((release) => release.name === name))).toEqual([]);
+});

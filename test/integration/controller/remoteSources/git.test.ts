@@ -72,7 +72,7 @@ describe('A git source over HTTPS', () => {
   });
 });
 
-test('A git source over ssh needs the key and the known host of its Secret', LONG_ONLY, async () => {
+test('A git source over ssh needs the key and the known host of its Secret', async () => {
   const repository = await Repository.create();
   const commit = await repository.commit({ 'a.yaml': configMapYaml('one') });
   const server = await SshServer.start();

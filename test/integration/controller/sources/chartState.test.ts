@@ -83,29 +83,25 @@ test('Random values stay until the chart or its values change, and a password th
   expect(await storedOutputs()).toEqual([]);
 });
 
-test(
-  'Taking back values that were rejected changes nothing, and a lost output replaces no password silently',
-  LONG_ONLY,
-  async () => {
-    await create(DATABASE.replace('{name: web}', '{name: web, labels: {round: "{{ .Values.round }}"}}'));
-    const first = await applied();
-    await setRound(releases, 'not a label');
-    await releases.until(({ status }) => status?.lastAttempted?.failure !== undefined);
-    await setRound(releases, 1);
-    expect(await applied()).toEqual(first);
+test('Taking back values that were rejected changes nothing, and a lost output replaces no password silently', async () => {
+  await create(DATABASE.replace('{name: web}', '{name: web, labels: {round: "{{ .Values.round }}"}}'));
+  const first = await applied();
+  await setRound(releases, 'not a label');
+  await releases.until(({ status }) => status?.lastAttempted?.failure !== undefined);
+  await setRound(releases, 1);
+  expect(await applied()).toEqual(first);
 
-    await expect.poll(storedOutputs).toHaveLength(1);
-    const [output = ''] = await storedOutputs();
-    const { cluster, namespace } = releases;
-    await cluster.kubectl('delete', output, '-n', namespace);
-    await releases.restartController();
-    expect(readyMessage(await releases.ready('RenderFailed'))).toMatch(
-      /stored output cannot be read.*--rerender/,
-    );
-    expect(await releases.dataOf('web')).toMatchObject({ token: first['token'] });
-    expect(await command('release', 'sync', 'app', '--rerender', '--wait')).toMatchObject({ code: 0 });
-  },
-);
+  await expect.poll(storedOutputs).toHaveLength(1);
+  const [output = ''] = await storedOutputs();
+  const { cluster, namespace } = releases;
+  await cluster.kubectl('delete', output, '-n', namespace);
+  await releases.restartController();
+  expect(readyMessage(await releases.ready('RenderFailed'))).toMatch(
+    /stored output cannot be read.*--rerender/,
+  );
+  expect(await releases.dataOf('web')).toMatchObject({ token: first['token'] });
+  expect(await command('release', 'sync', 'app', '--rerender', '--wait')).toMatchObject({ code: 0 });
+});
 
 test('A rotated password stays through a restart and a pin, and the chart gives it to its other objects', async () => {
   await create(DATABASE.replace('token:', 'copy: {{ $password }}, token:'));

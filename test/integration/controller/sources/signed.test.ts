@@ -125,35 +125,31 @@ test('An artifact is applied once its signature follows', LONG_ONLY, async () =>
   expect((await releases.ready('Applied')).status?.history?.[0]?.signer).toBe('ci.pub, cosign key');
 });
 
-test(
-  'The policy of the guide rejects a source without verify, but not the suspension of an older Release',
-  LONG_ONLY,
-  async () => {
-    const { cluster, namespace } = releases;
-    const file = `${import.meta.dirname}/../../../../manifests/examples/require-signatures.yaml`;
-    const { git } = await signing({ 'web.json': web('1') });
-    await releases.create({ source: { git } });
-    await cluster.kubectl('apply', '-f', file);
-    onTestFinished(async () => {
-      await cluster.kubectl('delete', '-f', file);
-    });
-    await cluster.kubectl('label', 'namespace', namespace, 'signatures=required');
-    const patch = (spec: object) =>
-      cluster
-        .kubectl(
-          'patch',
-          'release',
-          NAME,
-          '-n',
-          namespace,
-          '--dry-run=server',
-          '--type=merge',
-          '-p',
-          JSON.stringify({ spec }),
-        )
-        .catch(String);
-    await expect.poll(() => patch({ source: { git: { branch: 'other' } } })).toContain('with verify');
-    for (const spec of [{ suspend: true }, { source: { git: { verify } } }])
-      expect(await patch(spec)).toContain('patched');
-  },
-);
+test('The policy of the guide rejects a source without verify, but not the suspension of an older Release', async () => {
+  const { cluster, namespace } = releases;
+  const file = `${import.meta.dirname}/../../../../manifests/examples/require-signatures.yaml`;
+  const { git } = await signing({ 'web.json': web('1') });
+  await releases.create({ source: { git } });
+  await cluster.kubectl('apply', '-f', file);
+  onTestFinished(async () => {
+    await cluster.kubectl('delete', '-f', file);
+  });
+  await cluster.kubectl('label', 'namespace', namespace, 'signatures=required');
+  const patch = (spec: object) =>
+    cluster
+      .kubectl(
+        'patch',
+        'release',
+        NAME,
+        '-n',
+        namespace,
+        '--dry-run=server',
+        '--type=merge',
+        '-p',
+        JSON.stringify({ spec }),
+      )
+      .catch(String);
+  await expect.poll(() => patch({ source: { git: { branch: 'other' } } })).toContain('with verify');
+  for (const spec of [{ suspend: true }, { source: { git: { verify } } }])
+    expect(await patch(spec)).toContain('patched');
+});

@@ -122,7 +122,7 @@ test('A child gets its pin back if it vanishes, but not if Convoy deletes it', a
   expect((await releases.ready('Applied')).spec.pin).toBeUndefined();
 });
 
-test('A restored request to render again makes no new password', LONG_ONLY, async () => {
+test('A restored request to render again makes no new password', async () => {
   await createChart(releases, CHART);
   await releases.ready('Applied');
   await releases.requestSyncAndWait('again', { rerender: true });

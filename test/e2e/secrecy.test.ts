@@ -8,7 +8,6 @@ import { CANARY } from '../support/canary.ts';
 import { useController } from '../support/useController.ts';
 import { configMapYaml, readyMessage } from '../support/releases.ts';
 import { deploymentIn, type Fate, sourceOf } from '../support/wavedObjects.ts';
-import { LONG_ONLY } from '../support/size.ts';
 
 // Secret values must not be leaked. The fixtures search for them in the log and the metrics of the controller, in Events,
 // statuses and inventories of the namespace, and in the output of kubectl convoy.
@@ -128,28 +127,24 @@ async function refuseWithValues(): Promise<void> {
     .toBe(422);
 }
 
-test(
-  'No Secret value is leaked when a Secret is applied, edited by another user, updated and rolled back',
-  LONG_ONLY,
-  async () => {
-    await applyFirstVersion();
-    await runAllCommands();
-    const path = `/api/v1/namespaces/${namespace()}/secrets/keys`;
-    await cluster.api.must('PATCH', path, { stringData: { password: `${CANARY}-by-hand` } });
-    await expect
-      .poll(async () => (await cluster.api.must('GET', path))['data'])
-      .toMatchObject({ password: base64(`${CANARY}1`) });
-    await write(secretYaml('2'), copyYaml, store({ fail: 'crash' }));
-    await releases.until(({ status }) => status?.rollout?.state === 'RolledBack');
-    const [, , , diff] = await runAllCommands();
-    expect(diff?.stdout).toContain('(hidden, before)');
-    await convoy(['release', 'sync', NAME, '-n', namespace(), '--force']);
-    await releases.until(({ status }) => status?.rollout?.state === 'Progressing');
-    await runAllCommands();
-  },
-);
+test('No Secret value is leaked when a Secret is applied, edited by another user, updated and rolled back', async () => {
+  await applyFirstVersion();
+  await runAllCommands();
+  const path = `/api/v1/namespaces/${namespace()}/secrets/keys`;
+  await cluster.api.must('PATCH', path, { stringData: { password: `${CANARY}-by-hand` } });
+  await expect
+    .poll(async () => (await cluster.api.must('GET', path))['data'])
+    .toMatchObject({ password: base64(`${CANARY}1`) });
+  await write(secretYaml('2'), copyYaml, store({ fail: 'crash' }));
+  await releases.until(({ status }) => status?.rollout?.state === 'RolledBack');
+  const [, , , diff] = await runAllCommands();
+  expect(diff?.stdout).toContain('(hidden, before)');
+  await convoy(['release', 'sync', NAME, '-n', namespace(), '--force']);
+  await releases.until(({ status }) => status?.rollout?.state === 'Progressing');
+  await runAllCommands();
+});
 
-test('No Secret value is leaked when an update of an immutable Secret is rejected', LONG_ONLY, async () => {
+test('No Secret value is leaked when an update of an immutable Secret is rejected', async () => {
   await applyFirstVersion('immutable: true\n');
   await write(secretYaml('2', 'immutable: true\n'), copyYaml, store());
   expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('Secret keys');
@@ -197,29 +192,25 @@ test('No Secret value is leaked when a deletion is forced, although a policy den
   expect(JSON.stringify(event)).toContain('in use: db://(a value from a Secret)');
 });
 
-test(
-  'No Secret value is leaked when drift is reported in manual mode and the dry run fails with a message that quotes it',
-  LONG_ONLY,
-  async () => {
-    const { content = {} } = SPEC;
-    await write(secretYaml('1'), copyYaml);
-    await releases.create({
-      source: { configMap: { name: 'source' } },
-      content,
-      syncPolicy: { mode: 'Manual' },
-    });
-    await releases.ready('WaitingForSync');
-    await convoy(['release', 'sync', NAME, '-n', namespace()]);
-    await releases.ready('Applied');
-    await refuseWithValues();
-    const path = `/api/v1/namespaces/${namespace()}/secrets/keys`;
-    await cluster.api.must('PATCH', path, { stringData: { password: `${CANARY}-by-hand` } });
-    const reported = await releases.until((release) => readyMessage(release).startsWith('Drifted: '));
-    expect(readyMessage(reported)).toContain('too weak: (a value from a Secret) and (a value from a Secret)');
-    await releases.event('Warning', 'Drifted', 'too weak: (a value from a Secret)');
-    await runAllCommands();
-  },
-);
+test('No Secret value is leaked when drift is reported in manual mode and the dry run fails with a message that quotes it', async () => {
+  const { content = {} } = SPEC;
+  await write(secretYaml('1'), copyYaml);
+  await releases.create({
+    source: { configMap: { name: 'source' } },
+    content,
+    syncPolicy: { mode: 'Manual' },
+  });
+  await releases.ready('WaitingForSync');
+  await convoy(['release', 'sync', NAME, '-n', namespace()]);
+  await releases.ready('Applied');
+  await refuseWithValues();
+  const path = `/api/v1/namespaces/${namespace()}/secrets/keys`;
+  await cluster.api.must('PATCH', path, { stringData: { password: `${CANARY}-by-hand` } });
+  const reported = await releases.until((release) => readyMessage(release).startsWith('Drifted: '));
+  expect(readyMessage(reported)).toContain('too weak: (a value from a Secret) and (a value from a Secret)');
+  await releases.event('Warning', 'Drifted', 'too weak: (a value from a Secret)');
+  await runAllCommands();
+});
 
 test.each([
   ['a value of another type', `stringData: {password: {nested: "${CANARY}"}}`, 'RenderFailed'],
