@@ -68,6 +68,9 @@ export function needsConsent(
   if (shared !== undefined || adoptionPolicy === 'Always') return false;
   if (live === undefined) return true;
   if (isOwnedBy(live, release)) return false;
+  // An earlier try of the install has created it for the Release, or was allowed to take it.
+  const isRetried = release.status !== undefined && release.status.lastSuccessful === undefined;
+  if (isRetried && key.kind === 'Namespace' && key.name === release.metadata.namespace) return false;
   const { annotations = {}, labels = {} } = live.metadata;
   const { releaseName, namespace } = helmReleaseOf(release);
   if (contentTypeOf(release.spec, release.status) === 'helm')

@@ -34,6 +34,23 @@ function partsOf(value: string): string[] {
   return pieces.length === 0 ? [value] : pieces;
 }
 
+/** Where a value has a password among other things: in a URL, after `KEY=` or `key:` up to the end of the line, or as one of several pairs. */
+const PLACES: readonly RegExp[] = [
+  /:\/\/[^\s:/@]*:([^\s@]+)@/g,
+  /^[^\n:=]*[:=] *["']?([^\n"']+)/gm,
+  /(?:=|": ?)["']?([^\s"';&,]+)/g,
+];
+
+/** What a program that reads a Secret may print of it. A log is free text, so short values and the parts of values count too. */
+export function loggedValuesOf(secret: KubeObject): string[] {
+  return plainValues(secret).flatMap((value) => [
+    value,
+    ...PLACES.flatMap((place) =>
+      Array.from(value.slice(0, MAX_OWN).matchAll(place), ([, part = '']) => part),
+    ),
+  ]);
+}
+
 function isObject(value: unknown): value is KubeObject {
   return isMap(value) && typeof value['apiVersion'] === 'string';
 }

@@ -1,6 +1,6 @@
 import { describe, keyString, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { type Hide, hidingFor, hidingForPod } from '../../client/pods/hiding.ts';
+import { type Hide, hidingFor } from '../../client/pods/hiding.ts';
 import { readPods } from '../../client/pods/readPods.ts';
 import type { Session } from '../../client/session/session.ts';
 import { readLog } from '../../client/why/readWhy.ts';
@@ -15,6 +15,7 @@ import { KubeError } from '../../kube/transport/errors.ts';
 import { type Reflector, reflectorOf } from '../../kube/watch/reflector.ts';
 import type { Io } from '../cli/io.ts';
 import type { SyncView } from '../release/syncPage.ts';
+import { redactionForPod } from '../../apply/live/podSecrets.ts';
 
 /** A rollout that ends sooner needs no watch of pods (ms). */
 const PATIENCE_MS = 2_000;
@@ -130,9 +131,9 @@ export class Causes {
     const pods = (await readPods(this.#session, key)) ?? [];
     const worst = 'unreadable' in pods ? undefined : failing(pods);
     if (worst?.severity !== 'failing' || worst.isOtherVersion === true) return;
-    const ofPod = await hidingForPod(this.#session, { namespace: key.namespace, name: worst.pod });
+    const ofPod = await redactionForPod(this.#session.client, { namespace: key.namespace, name: worst.pod });
     if (ofPod === undefined) return;
-    const hide: Hide = (text) => ofPod(hideOwn(text));
+    const hide: Hide = (text) => ofPod.apply(hideOwn(text));
     const text = [describe(key), podGroupText(worst), hide(worst.message).replaceAll('\n', ' ')]
       .filter(Boolean)
       .join(': ');

@@ -107,7 +107,7 @@ function runningText(release: Release, isJudged: boolean): string {
 
 function whyItStays(release: Release): string {
   if (release.spec.pin !== undefined) return '';
-  if (earlierHealthy(release) === undefined) return ', since there is no healthy version to go back to';
+  if (earlierHealthy(release) === undefined) return ', since there is no earlier healthy version';
   return rollsBack(release.spec.failurePolicy?.rollback) ? '' : ', since the rollback is off';
 }
 

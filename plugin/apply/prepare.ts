@@ -113,7 +113,7 @@ export async function wantedAll(call: Invocation, driver: Driver, named: Named):
     throw usageProblem(
       '-f cannot be used with the flags for --chart and --git',
       flags.secretRef === undefined
-        ? 'for a file with values, use --values'
+        ? 'for a file with values, use --values. For a chart in a folder, remove --version: Chart.yaml has it'
         : 'for the login of a dependency or a base, name its server with --remote',
     );
   if (hasFiles && named.releases.length > 1)

@@ -66,13 +66,13 @@ function ownerLine({ planned: { key }, live }: Foreign): string {
   return `${describe(key)} ${holder === undefined ? 'exists, and has no owner' : `belongs to ${holder}`}`;
 }
 
-/** helm does not check the objects of its last revision, even if somebody has replaced one by hand. */
+/** helm does not check the objects of its deployed revision, even if somebody has replaced one by hand. A failed one may list objects that it never made. */
 async function recordedByHelm({ target, release }: Upcoming): Promise<ReadonlySet<string>> {
   const { spec, status } = release;
   if (contentTypeOf(spec, status) !== 'helm' || status?.lastSuccessful !== undefined) return new Set();
   const own = helmReleaseOf(release);
   const record = await helmRecordOf(target, own);
-  const { manifest = '' } = (record && readRecord(record.data)) ?? {};
+  const { manifest = '' } = (record?.status === 'deployed' ? readRecord(record.data) : undefined) ?? {};
   const keys = objectsIn([{ text: manifest }]).flatMap(({ apiVersion, kind, metadata }): ObjectKey[] => {
     const key = { group: groupOf(apiVersion), kind, name: metadata.name };
     // The manifest does not say whether a kind has namespaces.

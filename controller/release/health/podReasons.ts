@@ -2,12 +2,14 @@ import pMap from 'p-map';
 import { describe, storeKey } from '../../../api/object.ts';
 import { podGroupsOf } from '../../../apply/live/pods.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
-import { podGroupText } from '../../../engine/pods/podGroups.ts';
+import { type PodGroup, podGroupText } from '../../../engine/pods/podGroups.ts';
 import { hasPods } from '../../../kube/find.ts';
 import { ApiError } from '../../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { healthReader } from './health.ts';
 import { rendersToKeep } from '../../../engine/rollout/renders.ts';
+import { redactionForPod } from '../../../apply/live/podSecrets.ts';
+import type { KubeClient } from '../../../kube/client.ts';
 
 /** Maximum number of objects whose pods are read. */
 const MAX_OBJECTS = 5;
@@ -36,7 +38,8 @@ async function reasonOf(
   try {
     const [worst] = (await podGroupsOf(services.target.client, key, services.now())) ?? [];
     if (worst === undefined || worst.severity === 'fine') return undefined;
-    const details = worst.message === '' ? '' : `: ${shortened(redaction.apply(worst.message))}`;
+    const message = await messageOf(services.target.client, key.namespace, worst);
+    const details = message === '' ? '' : `: ${shortened(redaction.apply(message))}`;
     return redaction.apply(`${describe(key)}: ${podGroupText(worst)}`) + details;
   } catch (error) {
     // Only the explanation is missing, so the rollout still ends.
@@ -47,6 +50,13 @@ async function reasonOf(
     );
     return undefined;
   }
+}
+
+/** The message of a container that has ended may be the end of its log. */
+async function messageOf(client: KubeClient, namespace: string, group: PodGroup): Promise<string> {
+  const { message, exitCode, pod: name } = group;
+  if (message === '' || exitCode === undefined) return message;
+  return (await redactionForPod(client, { namespace, name }))?.apply(message) ?? '';
 }
 
 /** The cause is often at the end, as with an image that cannot be pulled. */

@@ -11,6 +11,7 @@ import { useConvoy } from '../plugin/plugin.ts';
 import { chartWith, ends, folderWith, objectsIn } from './fixture.ts';
 import { readPage } from '../../support/pages.ts';
 import { expectRecorded } from '../docs/recorded.ts';
+import { gzipSync } from 'node:zlib';
 
 const cluster = useOwnCluster();
 const namespace = useNamespace(cluster);
@@ -161,7 +162,7 @@ test('The report has the log from before the rollback, without secret values', a
     ].join('\n'),
   );
   expect(said.match(/rolled back/g), said).toHaveLength(1);
-  expect(said).not.toMatch(/sha256|kubectl -n/);
+  expect(said).not.toMatch(/sha256|kubectl -n|Xq7/);
 });
 
 test('The variables of helm must not name another target', async () => {
@@ -214,3 +215,34 @@ test('The commands of the README roll a folder out, take a broken one back, and 
   await ends(0, convoy(remove));
   expect(await objectsIn(cluster, 'default')).toEqual({});
 });
+
+test('An object that only a failed revision of helm lists is not taken', LONG_ONLY, async () => {
+  const manifest = configMapYaml('db');
+  const release = gzipSync(JSON.stringify({ name: 'app', version: 1, manifest })).toString('base64');
+  await kubectl(`create secret generic sh.helm.release.v1.app.v1 --from-literal=release=${release}`);
+  await kubectl('label secret sh.helm.release.v1.app.v1 owner=helm name=app version=1 status=failed');
+  await kubectl('create configmap db');
+  expect(await ends(1, convoy(lineOf(await chartWith(manifest))))).toContain('exists, and has no owner');
+});
+
+test(
+  'The message of a container that has ended has no value of a Secret that it reads',
+  LONG_ONLY,
+  async () => {
+    await kubectl('create secret generic handmade --from-literal=password=Xq7-handmade-91');
+    const containers = [{ name: 'main', image: 'main:1', envFrom: [{ secretRef: { name: 'handmade' } }] }];
+    const metadata = { name: 'once', annotations: { 'convoy.kumodo.io/test-fail': 'exit' } };
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata, spec: { restartPolicy: 'Never', containers } };
+    const running = convoy.start(lineOf(await folderWith({ 'a.yaml': sourceOf(pod) })));
+    await running.says('exit code 1');
+    const path = '/status/containerStatuses/0/state/terminated/message';
+    const patch = JSON.stringify([{ op: 'add', path, value: 'denied:Xq7-handmade-91' }]);
+    await kubectl(`patch pod once --subresource=status --type=json -p ${patch}`);
+    await kubectl(
+      'patch release app --subresource=status --type=merge -p {"status":{"rollout":{"startedAt":"2020-01-01T00:00:00Z"}}}',
+    );
+    const said = await ends(1, running.ended);
+    expect(said).toContain('denied:(a value from a Secret)');
+    expect(said + (await kubectl('get release app -o yaml'))).not.toContain('Xq7');
+  },
+);

@@ -57,3 +57,15 @@ test.for<[object, string | undefined]>([
 ])('The holder of %j', ([marks, holder]) => {
   expect(holderOf({ metadata: { name: 'db', ...marks } })).toBe(holder);
 });
+
+test.for([
+  [undefined, true],
+  [{}, false],
+  [{ lastSuccessful: {} }, true],
+])('The own Namespace in a chart whose Release has the status %j', ([status, needs]) => {
+  const release = { metadata, spec: { source: {}, content: { type: 'helm' } }, status } as Release;
+  const key = { group: '', kind: 'Namespace', namespace: '', name: 'apps' };
+  expect(needsConsent({ key }, { metadata: { name: 'apps' } }, { release, namesNamespace: true })).toBe(
+    needs,
+  );
+});

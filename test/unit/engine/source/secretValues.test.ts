@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { valuesIn } from '../../../../engine/source/redaction.ts';
-import { secretValuesOf } from '../../../../engine/source/secretValues.ts';
+import { loggedValuesOf, secretValuesOf } from '../../../../engine/source/secretValues.ts';
+import { Redaction } from '../../../../engine/source/redaction.ts';
 
 test('The list of a render has its stored values, and what is only in its own Secrets', () => {
   const stringData = {
@@ -26,4 +27,19 @@ test('A value is stored with a render that has it in any form, and with no other
   const text = JSON.stringify([JSON.stringify('a\\b"c'), 'KQ81Z7733W', btoa('me:correcthorse'), '123']);
   const found = ['a\\b"c', 'Kq81z7733w9Xa', 'correcthorse', '123'];
   expect(valuesIn(text, [...found, 'batterystaple', '12'])).toEqual(found);
+});
+
+test.for([
+  ['s3cr3t7', 's3cr3t7'],
+  ['postgres://app:plainwordpass@db:5432/x', 'plainwordpass'],
+  ['DB_USER=app\nDB_PASSWORD=correct horse battery\n', 'correct horse battery'],
+  ['host=db user=app password=sommer-wiese', 'sommer-wiese'],
+  ['Server=db;Password=winter;Port=1', 'winter'],
+  ['db:\n  password: "winter"\n', 'winter'],
+  ['{"user":"app","password":"winter"}', 'winter'],
+])('A log does not show the password in %j', ([value, password]) => {
+  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'db' }, stringData: { value } };
+  expect(new Redaction(loggedValuesOf(secret)).apply(`wrong: ${password}.`)).toBe(
+    'wrong: (a value from a Secret).',
+  );
 });
