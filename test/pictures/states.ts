@@ -70,7 +70,9 @@ async function startShop(cluster: Cluster): Promise<void> {
   await cluster.kubectl('create', 'configmap', 'shop', '-n', APPS, `--from-file=${SHOP_FOLDER}`);
   await cluster.kubectl('label', 'configmap', 'shop', '-n', APPS, 'example.com/content=shop');
   await cluster.kubectl('apply', '-n', APPS, '-f', SHOP_RELEASE);
-  await patch(cluster, 'release/shop', APPS, { spec: { failurePolicy: { rollback: 'OnReleaseFailure' } } });
+  await patch(cluster, 'release/shop', APPS, {
+    spec: { healthAssessment: { deadline: '10m' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
+  });
   await waitForReady(cluster.api, { namespace: APPS, name: 'shop' }, 'Applied', LIMIT_MS);
 }
 
