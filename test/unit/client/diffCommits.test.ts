@@ -9,6 +9,7 @@ import { GitServer } from '../../sources/gitServer.ts';
 import { Repository } from '../../sources/repository.ts';
 import { testAuthority } from '../../sources/standIn.ts';
 import { configMapYaml } from '../../support/releases.ts';
+import '../../support/renderPrograms.ts';
 
 const git = { url: 'https://git.example/Team/shop', branch: 'main' };
 const convoy = (kind: string, name: string, spec: object) =>

@@ -5,6 +5,7 @@ import { builtInScope } from '../../../../engine/objects/builtIn.ts';
 import { renderTexts } from '../../../../engine/render/render.ts';
 import type { TextFile } from '../../../../engine/source/files.ts';
 import { configMap, filesFrom, type Texts } from '../kustomize/support.ts';
+import '../../../support/renderPrograms.ts';
 
 const chart = (name: string) => ({ apiVersion: 'v2', name, version: '1.0.0' });
 const crd = (name: string) =>

@@ -6,6 +6,7 @@ import { FileServer } from '../../../sources/fileServer.ts';
 import { testFolder } from '../../../sources/standIn.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 import { configMap, filesFrom, type Texts } from '../kustomize/support.ts';
+import '../../../support/renderPrograms.ts';
 
 const CHART = {
   'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',

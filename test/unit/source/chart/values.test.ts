@@ -11,6 +11,7 @@ import type { KubeClient } from '../../../../kube/client.ts';
 import { fetchValues } from '../../../../source/read/read.ts';
 import { testFolder } from '../../../sources/standIn.ts';
 import { built } from '../kustomize/support.ts';
+import '../../../support/renderPrograms.ts';
 
 type Helm = NonNullable<Content['helm']>;
 /** A key of a Secret: its text, and the rest of its entry in `valuesFrom`. */

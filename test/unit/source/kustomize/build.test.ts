@@ -3,6 +3,7 @@ import type { Content } from '../../../../api/release.ts';
 import { runPipeline } from '../../../../client/render/pipeline.ts';
 import { type ArchiveEntry, tarOf } from '../../../support/archive.ts';
 import { built, builtByKustomize, configMap, filesFrom, namesIn, type Texts } from './support.ts';
+import '../../../support/renderPrograms.ts';
 
 const component = (fields: object): object => ({
   ...{ apiVersion: 'kustomize.config.k8s.io/v1alpha1', kind: 'Component' },

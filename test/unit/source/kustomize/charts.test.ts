@@ -4,6 +4,7 @@ import type { Source } from '../../../../api/release.ts';
 import { missingBases } from '../../../../source/kustomize/build.ts';
 import { fetchBases } from '../../../../source/pipeline/bases.ts';
 import { built, builtByKustomize, configMap, filesFrom, namesIn, type Texts } from './support.ts';
+import '../../../support/renderPrograms.ts';
 
 const hook = (name: string, phase: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\n  annotations: {helm.sh/hook: ${phase}}\n`;

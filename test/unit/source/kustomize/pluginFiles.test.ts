@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { built, builtByKustomize, configMap, type Texts } from './support.ts';
+import '../../../support/renderPrograms.ts';
 
 const plugin = (kind: string, rest: string) =>
   `apiVersion: builtin\nkind: ${kind}\nmetadata: {name: it}\n${rest}\n`;

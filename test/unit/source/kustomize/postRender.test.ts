@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { built, builtByKustomize } from './support.ts';
+import '../../../support/renderPrograms.ts';
 
 const objectWith = (value: string) =>
   `apiVersion: a.example/v1\nkind: A\nmetadata:\n  name: a\nspec:\n  ${value}\n`;

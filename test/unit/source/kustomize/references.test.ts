@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { testFolder } from '../../../sources/standIn.ts';
 import { listening } from '../../../support/loginProxy.ts';
 import { built, builtByKustomize, configMap, type Texts } from './support.ts';
+import '../../../support/renderPrograms.ts';
 
 const TARGET = { version: 'v1', kind: 'ConfigMap', name: 'web' };
 const plugin = (kind: string, fields: object): string =>

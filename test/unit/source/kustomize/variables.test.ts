@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { runPipeline } from '../../../../client/render/pipeline.ts';
 import { built, builtByKustomize, filesFrom } from './support.ts';
+import '../../../support/renderPrograms.ts';
 
 const variables = new Map([['stage', 'prod']]);
 const DISABLED = { annotations: { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' } };

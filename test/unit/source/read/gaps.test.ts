@@ -13,6 +13,7 @@ import { testFolder } from '../../../sources/standIn.ts';
 import { type ArchiveEntry, tarGzOf } from '../../../support/archive.ts';
 import { configMap } from '../kustomize/support.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
+import '../../../support/renderPrograms.ts';
 
 const file = (path: string, content: string): ArchiveEntry => ({ path, content });
 const link = (path: string, linkpath: string): ArchiveEntry => ({ path, type: 'SymbolicLink', linkpath });
