@@ -95,7 +95,7 @@ async function resultText(
   if (state.phase === 'failed') throw failed(release, state.why);
   if (output !== 'json' && output !== 'yaml')
     return `Release ${release.metadata.name} is synced: ${doneText(view, io.now())}\n`;
-  return await dataText({ ...askedData({ ...asked, release }), id: request?.id, result: 'Applied' }, output);
+  return await dataText({ ...askedData({ ...asked, release }), id: request.id, result: 'Applied' }, output);
 }
 
 /** The result of a request says that the rollout is taken back, but not whether that has worked. */

@@ -75,7 +75,7 @@ test('Other Releases are listed for a prune, and not for an install', async () =
     (await requestsOf(() => apply(0, text))).some(
       ({ verb, objectRef, requestURI }) =>
         ['list', 'watch'].includes(verb) &&
-        objectRef?.resource?.startsWith('release') === true &&
+        objectRef?.resource.startsWith('release') === true &&
         !/Selector=|limit=20\b/.test(requestURI),
     );
   expect(await listsAll(maps({ a: '1' }))).toBe(false);

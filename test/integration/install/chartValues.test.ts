@@ -97,7 +97,9 @@ test('With all values for pods and networks, the chart passes helm lint and the 
 
 test('The monitors fit the CRD of the Prometheus operator', NEEDS_DATA, async () => {
   await cluster.kubectl('apply', '--server-side', '-f', MONITOR_CRD);
-  onTestFinished(async () => void (await cluster.kubectl('delete', '-f', MONITOR_CRD)));
+  onTestFinished(async () => {
+    await cluster.kubectl('delete', '-f', MONITOR_CRD);
+  });
   await cluster.kubectl('wait', '--for=condition=Established', '-f', MONITOR_CRD);
   const monitors = await rendered('PodMonitor', ALL);
   await expect.poll(() => accepted(monitors)).toHaveLength(2);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { withoutHopeless } from '../../../plugin/apply/hopeless.ts';
+import type { SyncView } from '../../../plugin/release/syncPage.ts';
 
 function viewOf(name: string, phase: string, syncPolicy = {}, reason = 'Applied') {
   const conditions = [{ type: 'Ready', status: 'False', reason, message: '', observedGeneration: 1 }];
@@ -7,7 +8,7 @@ function viewOf(name: string, phase: string, syncPolicy = {}, reason = 'Applied'
   return {
     state: { phase },
     release: { metadata, spec: { syncPolicy }, status: { observedGeneration: 1, conditions } },
-  } as never;
+  } as unknown as SyncView;
 }
 
 test.each([

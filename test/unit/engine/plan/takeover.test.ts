@@ -65,7 +65,7 @@ test.for([
 ])('The own Namespace in a chart whose Release has the status %j', ([status, needs]) => {
   const release = { metadata, spec: { source: {}, content: { type: 'helm' } }, status } as Release;
   const key = { group: '', kind: 'Namespace', namespace: '', name: 'apps' };
-  expect(needsConsent({ key }, { metadata: { name: 'apps' } }, { release, namesNamespace: true })).toBe(
-    needs,
-  );
+  expect(
+    needsConsent({ key } as never, { metadata: { name: 'apps' } }, { release, namesNamespace: true }),
+  ).toBe(needs);
 });
