@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { repeats, SEED } from '../../../support/size.ts';
 import { play } from './truth/incident.ts';
+import { playWeek } from './truth/week.ts';
 
 const RUNS = repeats({ short: 30, long: 1000 });
 /** Each has a rare order of steps. */
@@ -13,6 +14,14 @@ test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + ru
   'the pods agree with what the Fleet says, and no bad version passes the canary: incident %i',
   (seed) => {
     const { findings, steps } = play(seed);
+    expect(findings, steps.join('\n')).toEqual([]);
+  },
+);
+
+test.each(Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run))(
+  'the Fleet remembers what it has seen, and a good version completes without a person: week %i',
+  (seed) => {
+    const { findings, steps } = playWeek(seed);
     expect(findings, steps.join('\n')).toEqual([]);
   },
 );

@@ -8,6 +8,7 @@ import { FleetServer } from '../server.ts';
 import { Instance, type Physics } from './instance.ts';
 
 export const FIRST = '1.0.0';
+export type Manifest = Partial<Pick<Instance, 'version' | 'attempt' | 'isHeld' | 'isRestored'>>;
 const NONE = new Set<string>();
 
 /** A Fleet whose members have pods. */
@@ -16,6 +17,9 @@ export class Estate extends FleetServer {
   readonly physics: Physics;
   /** The number of errors of pods that have none: many operators leave it out. */
   errorsOf: (version: string) => number | undefined = () => 0;
+  /** The value of the first signal of the Fleet. */
+  measure = ({ symptoms, pods }: Instance): number | 'idle' | undefined =>
+    symptoms.includes('errors') ? 900 : pods[0] && this.errorsOf(pods[0].version);
   /** Called before the Fleet changes the version of a member. */
   onUpdate?: (instance: Instance, version: string) => void;
 
@@ -37,28 +41,30 @@ export class Estate extends FleetServer {
     return instance;
   }
 
-  /** Applies a manifest with the first version. The webhook gives it another one. */
-  create(name: string): Instance {
+  /** Applies a manifest, by default with the first version. The webhook may give it another one. */
+  create(name: string, manifest: Manifest = {}): Instance {
     this.instances.delete(name);
-    const account = name.split('-')[0] ?? '';
-    const version = versionFor(situationOf(this.observe()), { uid: '', account }) ?? FIRST;
-    const instance = new Instance(name, version, this.physics);
+    const { version = FIRST, ...marks } = manifest;
+    const made = (its: string): Instance => Object.assign(new Instance(name, its, this.physics), marks);
+    const instance = made(versionFor(situationOf(this.observe()), this.#memberOf(made(version))) ?? version);
     this.instances.set(name, instance);
     return instance;
   }
 
   protected observeMembers(): Member[] {
+    return this.members.map((instance) => this.#memberOf(instance));
+  }
+
+  #memberOf(instance: Instance): Member {
     const { spec } = this.fleet;
     const signal = spec.gate?.signals?.[0]?.name ?? '';
-    return this.members.map((instance) => {
-      const { symptoms, pods, isLeftOut, object } = instance;
-      const errors = symptoms.includes('errors') ? 900 : pods[0] && this.errorsOf(pods[0].version);
-      return memberOf(object, spec, {
-        skippedBy: isLeftOut && this.physics.kind !== 'Release' ? 'selected by skipWhen' : undefined,
-        hasFailed: symptoms.includes('failed'),
-        values: errors === undefined ? {} : { [signal]: errors },
-        ...{ isReachable: true, sample: undefined, idle: NONE },
-      });
+    const { symptoms, isLeftOut, object } = instance;
+    const value = this.measure(instance);
+    return memberOf(object, spec, {
+      skippedBy: isLeftOut && this.physics.kind !== 'Release' ? 'selected by skipWhen' : undefined,
+      hasFailed: symptoms.includes('failed'),
+      values: typeof value === 'number' ? { [signal]: value } : {},
+      ...{ isReachable: true, sample: undefined, idle: value === 'idle' ? new Set([signal]) : NONE },
     });
   }
 

@@ -1,5 +1,5 @@
 // One member as Kubernetes runs it: its pods are the truth, and its object is all that Convoy gets to see.
-import { FLEET_ATTEMPT, SYNC } from '../../../../../api/annotations.ts';
+import { FLEET_ATTEMPT, FLEET_HOLD, SYNC } from '../../../../../api/annotations.ts';
 import type { FleetSpec } from '../../../../../api/fleet/fleet.ts';
 import { API_VERSION } from '../../../../../api/group.ts';
 import type { KubeObject } from '../../../../../api/object.ts';
@@ -26,7 +26,11 @@ export type Symptom = 'crash' | 'errors' | 'failed';
 export interface Pod {
   version: string;
   startedMs: number;
+  /** Only a pod that a scale-up adds takes time to start. */
+  readyMs?: number;
 }
+
+const START_UP_MS = 20_000;
 
 export interface Physics {
   kind: Kind;
@@ -55,6 +59,10 @@ export class Instance {
   undone: string | undefined;
   /** A partition holds back its pods. */
   isHeldBack = false;
+  /** It has the annotation fleet-hold. */
+  isHeld = false;
+  /** It has the label of Velero. */
+  isRestored = false;
   /** The version of the workload of a Release. */
   #applied: string;
   readonly #physics: Physics;
@@ -95,12 +103,14 @@ export class Instance {
   live(): void {
     const { template, replicas } = this;
     const { strategy, nowMs } = this.#physics;
-    const isStuck = strategy === 'StatefulSet' && this.pods.some((pod) => !this.#isReady(pod));
+    const isStuck = strategy === 'StatefulSet' && this.pods.some((one) => !this.#isReady(one));
     if (replicas > 0 && this.pods.length > 0 && (this.isHeldBack || isStuck)) return;
     const updated = this.pods.filter(({ version }) => version === template).slice(0, replicas);
-    if (updated.length < replicas) updated.push({ version: template, startedMs: nowMs() });
-    const isServing = updated.every((pod) => this.#isReady(pod));
-    const old = this.pods.filter((pod) => pod.version !== template && this.#isReady(pod));
+    const isAdded = updated.length > 0 && this.runsOnly(template);
+    const pod = { version: template, startedMs: nowMs(), ...(isAdded && { readyMs: nowMs() + START_UP_MS }) };
+    while (updated.length < replicas) updated.push({ ...pod });
+    const isServing = updated.every((one) => this.#isReady(one));
+    const old = this.pods.filter((one) => one.version !== template && this.#isReady(one));
     this.pods = strategy === 'RollingUpdate' && !isServing ? [...updated, ...old.slice(0, 1)] : updated;
   }
 
@@ -110,7 +120,9 @@ export class Instance {
   }
 
   #isReady(pod: Pod): boolean {
-    return this.#physics.symptomOf(pod, this) !== 'crash';
+    return (
+      this.#physics.symptomOf(pod, this) !== 'crash' && (pod.readyMs ?? -Infinity) <= this.#physics.nowMs()
+    );
   }
 
   /** The same object as long as nothing changes. */
@@ -127,6 +139,8 @@ export class Instance {
       pinned,
       undone,
       this.isHeldBack,
+      this.isHeld,
+      pods.map((pod) => this.#isReady(pod)),
     ]);
     if (this.#shown?.from !== from) {
       const make = {
@@ -148,9 +162,13 @@ export class Instance {
         app: 'kura',
         'convoy.kumodo.io/account': account,
         tier: name.startsWith('bank') ? 'bank' : 'free',
+        env: name.endsWith('-prod') ? 'prod' : 'staging',
+        ...(this.isRestored && { 'velero.io/restore-name': 'nightly' }),
       },
-      annotations:
-        attempt === undefined ? {} : { [FLEET_ATTEMPT]: attempt, [SYNC]: JSON.stringify({ id: attempt }) },
+      annotations: {
+        ...(attempt !== undefined && { [FLEET_ATTEMPT]: attempt, [SYNC]: JSON.stringify({ id: attempt }) }),
+        ...(this.isHeld && { [FLEET_HOLD]: 'INC-1' }),
+      },
     };
   }
 
