@@ -413,6 +413,12 @@ const inFleet = object('Only for a member of a Fleet: why it may not run its ver
   ),
   message: optional(message('The workload.')),
   isUnnamed: optional(boolean('Nothing in the render names the version.')),
+  replicas: optional(
+    object('The pods of all its workloads, by which the Fleet tells a scale-up from a failure.', {
+      wanted: integer('The pods that they should have.'),
+      ready: integer('The ready pods of those workloads that have no pod of an earlier template.'),
+    }),
+  ),
 });
 
 export const releaseStatus = object('Observed state of the Release; written only by the controller.', {

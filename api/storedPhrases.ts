@@ -9,6 +9,8 @@ export const PAUSED_BY = 'paused by';
 
 /** In the message of a Fleet's completed rollout, the members that lack the version follow this. */
 export const EXCEPT_FOR = ', except for ';
+/** One of these exceptions. */
+export const NOT_READY_WITH_IT = 'not ready with it';
 
 /** Begins each unhealthy object in the message of the condition Healthy. A status has no other list of them. */
 export function objectInState(key: ObjectKey, state: string): string {

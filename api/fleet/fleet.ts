@@ -426,6 +426,15 @@ const status = object('Observed state of the Fleet; written only by the controll
     string('The ServiceAccount that writes the members; empty if the controller uses its own rights.', 253),
   ),
   accounts: optional(integer('Number of accounts.')),
+  mixedAccounts: optional(
+    list(
+      'The first accounts of which the selector of a wave matches only some members.',
+      string('An account.', 317),
+      {
+        maxItems: MAX_NAMED_MEMBERS,
+      },
+    ),
+  ),
   missingAccounts: optional(
     list('The first of spec.ownAccounts that no member has.', string('An account.', 253), {
       maxItems: MAX_NAMED_MEMBERS,

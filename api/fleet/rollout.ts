@@ -56,6 +56,7 @@ const spec = object(
       object('One wave.', {
         number: waveNumber,
         name: string('Name for messages.', 63),
+        percent: optional(integer('Its limit, as in the Fleet.')),
         accounts: integer('Number of accounts.'),
         members: integer('Number of members.'),
         soak: string('How long the gate must hold after the wave is updated, as a duration.', 32),
@@ -90,7 +91,7 @@ const status = object('Progress of the rollout; written only by the controller.'
   wave: optional(waveNumber),
   step: optional(
     oneOf(
-      'Waiting: for members to be measured. Updating: until all members run the version and pass the gate. Soaking: the gate has to hold.',
+      'Waiting: until the wave may begin. Updating: until all members run the version and pass the gate. Soaking: the gate has to hold.',
       WAVE_STEPS,
     ),
   ),
@@ -114,7 +115,9 @@ const status = object('Progress of the rollout; written only by the controller.'
       {
         now: number('The present reading.'),
         deadlineFrom: optional(number('The reading from which the deadline of the wave runs.')),
-        healthyFrom: optional(number('The reading from which the soak runs.')),
+        healthyFrom: optional(
+          number('The reading from which the gate has held. It runs on until the next wave begins.'),
+        ),
       },
     ),
   ),
@@ -135,7 +138,9 @@ const status = object('Progress of the rollout; written only by the controller.'
   ),
   approved: optional(list('The waves that were approved.', waveNumber, { maxItems: MAX_WAVES })),
   bypassesWindows: optional(boolean('Whether it was expedited by a user who may bypass the windows.')),
-  lastFailed: optional(object('The member that last made the soak of this wave start over.', failing)),
+  lastFailed: optional(
+    object('The member that last made the soak start over, in this wave or in the wait for it.', failing),
+  ),
   idleWave: optional(
     integer('The wave that has paused for lack of traffic. A resume passes it, unless it is the canary.'),
   ),

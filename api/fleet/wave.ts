@@ -10,6 +10,14 @@ const EXEMPTIONS = ['Unhealthy', 'Unmeasured'] as const;
 
 const levels = (description: string) => optional(numberMap(description, { maxProperties: MAX_SIGNALS + 8 }));
 
+const signals = (description: string) =>
+  optional(list(description, string('A signal.', 63), { maxItems: MAX_SIGNALS }));
+
+const traffic = {
+  idle: signals('The signals for which it had too little traffic before the update.'),
+  busy: signals('The signals for which it had traffic before the update.'),
+};
+
 const member = object('One member.', {
   namespace: string('Namespace of the member; empty if it has none.', 63),
   name: string('Name of the member.', 253),
@@ -30,9 +38,18 @@ const member = object('One member.', {
     ),
   ),
   baseline: levels('Its signals before the update, by name.'),
+  ...traffic,
+  wasFailing: levels('The values from Prometheus that failed already when its update began.'),
+  early: optional(
+    object('It has a version that never completed. If that breaks it, it comes right after the canary.', {
+      approval: optional(integer('The wave whose approval it needed for that version.')),
+      hasFailed: optional(boolean('Whether it was seen failing with that version.')),
+    }),
+  ),
   kept: optional(
     object('If it has a version that never completed: what it had before that one.', {
       baseline: levels('Its signals.'),
+      ...traffic,
       exempt: optional(oneOf('Why the gate did not check it.', EXEMPTIONS)),
       failedBefore: optional(boolean('Whether it had a failure.')),
       render: optional(string('Its render, if that did not name its version.', 16)),

@@ -20,7 +20,7 @@ export function waveState(wave: Wave, status: FleetRolloutStatus): string {
 }
 
 export function soaked(wave: Wave, status: FleetRolloutStatus): string {
-  const { now = 0, healthyFrom = now } = status.clock ?? {};
+  const { now = 0, healthyFrom = now } = (status.step === 'Soaking' ? status.clock : undefined) ?? {};
   const isEmpty = status.waves?.[wave.number]?.members === 0;
   // A Fleet whose members ran the version from the start has completed it without a soak.
   if (

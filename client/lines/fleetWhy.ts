@@ -24,6 +24,20 @@ export function failingText(
   return `${place}: ${signal} ${shown}${before}; ${rule ?? 'it must pass again'}`;
 }
 
+/** The member that has paused the rollout or started its soak again, if it passes at this moment. */
+export function recoveredText({
+  pause,
+  lastFailed,
+  failing = [],
+  late = [],
+}: FleetRolloutStatus): string | undefined {
+  const { member, region, signal } = (pause?.member === undefined ? lastFailed : pause) ?? {};
+  if (member === undefined || signal === undefined || pause?.message.includes(member) === true)
+    return undefined;
+  if ([...failing, ...late].some((one) => one.member === member)) return undefined;
+  return `${region === undefined ? member : `${member} in ${region}`}: it passes now, but has failed ${signal} since its update`;
+}
+
 export function lateText({
   member,
   region,
@@ -41,6 +55,8 @@ export function nextText({ spec, status = {} }: FleetRollout): string {
     spec.waves.find(({ number, members }) => number > wave && members > 0),
   ];
   if (mode === 'Expedited') return 'the rollout is complete when all members run the version and are ready';
+  if (status.step === 'Waiting' && current !== undefined && mode === 'Progressive')
+    return `wave ${wave} (${count(current.members, 'member')}) starts`;
   if (next === undefined || current === undefined)
     return `the rollout is complete when wave ${wave} has held for ${current?.soak ?? '0s'}`;
   const rest =

@@ -1,5 +1,5 @@
 import pLimit from 'p-limit';
-import { FLEET_ATTEMPT } from '../../api/annotations.ts';
+import { FLEET_ATTEMPT, FLEET_HOLD } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { type ConvoyKind, FIELD_MANAGER, FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
 import { keyOf, type KubeObject } from '../../api/object.ts';
@@ -174,7 +174,8 @@ async function updateMember(
       const object = tries === 1 ? source.get(key) : await own.get(resource, at);
       const isWritten =
         change.attempt !== undefined && object?.metadata.annotations?.[FLEET_ATTEMPT] === change.attempt.id;
-      if (object === undefined || !isMeant(object) || isWritten) break;
+      const isHeld = object?.metadata.annotations?.[FLEET_HOLD] !== undefined;
+      if (object === undefined || !isMeant(object) || isWritten || isHeld) break;
       const patch = adapter.patch(object, fleet.spec.members, { ...change, generated });
       if ('refused' in patch) return `${resource.kind} ${key}: ${patch.refused}`;
       const after = await members.patch(resource, at, patch, { fieldManager: FLEET_MANAGER });

@@ -8,7 +8,7 @@ import { isNew, lacks, type Member, runs } from './members/member.ts';
 import { isAway } from './evidence/budget.ts';
 import { isStillBehind } from './members/updates.ts';
 import { currentRollout, type Situation, type Write } from './state/situation.ts';
-import { EXCEPT_FOR } from '../../api/storedPhrases.ts';
+import { EXCEPT_FOR, NOT_READY_WITH_IT } from '../../api/storedPhrases.ts';
 
 // The condition Converged of a Fleet.
 
@@ -81,17 +81,23 @@ export function divergedIn({ members, updateOf, memory, now }: Situation, { spec
 }
 
 /** Members recover, return and are deleted after their rollout, so the exceptions are those of this moment. */
-function completedText({ members, updateOf }: Situation, { spec: { version } }: FleetRollout): string {
+function completedText(
+  { members, updateOf, memory }: Situation,
+  { spec: { version } }: FleetRollout,
+): string {
+  const isDown = ({ key, isHealthy, sample }: Member): boolean =>
+    (isHealthy === false || sample?.report.ready === false) && memory.get(key)?.scaling === undefined;
   const groups = Map.groupBy(members, (member) => {
     if (member.skippedBy !== undefined)
       return !runs(member, version) || member.isHealthy === false ? 'left out' : undefined;
     const update = updateOf.get(member.uid);
-    if (update === undefined) return undefined;
+    const down = member.isReachable && !member.isEmpty && isDown(member) ? NOT_READY_WITH_IT : undefined;
+    if (update === undefined) return down;
     if (isAway(update) && !member.isReachable) return 'whose Cluster does not answer';
-    if (!isStillBehind(update.record, member, version)) return undefined;
+    if (!isStillBehind(update.record, member, version)) return down;
     return update.record.state === 'Failed' || member.failure !== undefined
       ? 'whose update failed'
-      : 'not ready with it';
+      : NOT_READY_WITH_IT;
   });
   const nameOf = ({ key, skippedBy }: Member): string =>
     skippedBy === undefined ? key : `${key} (${skippedBy})`;

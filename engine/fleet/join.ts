@@ -7,7 +7,7 @@ import { partsWith, recorderOf, updatesByKey } from './state/records.ts';
 import { versionFor } from './state/versions.ts';
 import { canaryOf, isProven } from './evidence/canary.ts';
 import { isLive } from './members/updates.ts';
-import { selectingWaveOf } from './members/waves.ts';
+import { joinedWaveOf } from './members/waves.ts';
 
 /**
  * Adds members that have joined during a rollout to the wave of their account. Those of new accounts join the last wave. A wave that is
@@ -30,11 +30,11 @@ export function joinWaves(situation: Situation): Write[] | undefined {
     if (wave === undefined) return [];
     const record = recordOf(member);
     // One that starts with the version has no levels from before: those of its account count.
-    const { baseline } =
+    const { baseline, idle } =
       (member.version === rollout.spec.version &&
         updates.find((one) => one.record.account === member.account)?.record) ||
       {};
-    return [{ wave, record: { ...(baseline && { kept: { baseline } }), ...record } }];
+    return [{ wave, record: { ...(baseline && { kept: { baseline, ...(idle && { idle }) } }), ...record } }];
   });
   const writes = [...Map.groupBy(placed, ({ wave }) => wave)].flatMap(([wave, its]): Write[] => {
     const records = its.map(({ record }) => record);
@@ -62,7 +62,7 @@ function placerOf(
   return (member) => {
     const former = before.get(member.key);
     if (former !== undefined) return former.wave;
-    const wave = ofAccount.get(member.account) ?? selectingWaveOf(fleet.spec, member, spec.waves.length);
+    const wave = joinedWaveOf(fleet.spec, member, spec.waves.length, ofAccount.get(member.account));
     // A member of the canary is gated in any case.
     const isDone =
       spec.joining === true || (wave < current && isProven(rollout) && wave !== canaryOf(rollout).wave);

@@ -9,7 +9,7 @@ import { completedVersions } from './members/completed.ts';
 import { isMeasured } from './evidence/judge.ts';
 import { isReady, type Member, runs } from './members/member.ts';
 import { currentRollout, type Obstacle, type Situation, type Write } from './state/situation.ts';
-import { missingAccounts } from './members/waves.ts';
+import { missingAccounts, mixedAccounts } from './members/waves.ts';
 import { convergedOf, undoneEvents } from './converged.ts';
 import { healthyTimes } from './state/healthyTime.ts';
 import { reportedBy } from './evidence/signals.ts';
@@ -22,7 +22,8 @@ export function summarize(situation: Situation): Write[] {
   const context = { now: timestamp(now), generation };
   const ready = readyOf(situation, rollout);
   const counts = isStarting(situation) ? undefined : countsOf(members, fleet.status?.version);
-  const before = omit(fleet.status ?? {}, 'leftOut', 'manual', 'missingAccounts');
+  const before = omit(fleet.status ?? {}, 'leftOut', 'manual', 'missingAccounts', 'mixedAccounts');
+  const mixed = mixedAccounts(fleet.spec, members).slice(0, MAX_NAMED_MEMBERS);
   const missing =
     members.length === 0 ? [] : missingAccounts(fleet.spec, members).slice(0, MAX_NAMED_MEMBERS);
   const status: FleetStatus = {
@@ -32,6 +33,7 @@ export function summarize(situation: Situation): Write[] {
     conditions: withCondition(fleet.status?.conditions ?? [], 'Ready', ready, context),
     ...counts,
     ...(missing.length > 0 && { missingAccounts: missing }),
+    ...(mixed.length > 0 && { mixedAccounts: mixed }),
     ...defined({ lease, memberResource, serviceAccountName }),
   };
   const converged = convergedOf(situation);

@@ -70,3 +70,12 @@ export function accountWarnings(spec: FleetSpec, members: readonly { account: st
     ? []
     : [`spec.ownAccounts: no member has the account ${firstLines(missing, 5).join(', ')}`];
 }
+
+/** @param accounts see mixedAccounts */
+export function mixedWarnings(accounts: readonly string[]): string[] {
+  if (accounts.length === 0) return [];
+  const names = firstLines(accounts, 5).join(', ');
+  return [
+    `spec.waves: a selector matches only some members of the account ${names}. An account is updated as a whole, after each approval that selects one of its members: to separate them, give them different accounts`,
+  ];
+}

@@ -16,6 +16,9 @@ export interface Failure {
   mayBeOld?: boolean;
 }
 
+/** `ready` is 0 while a workload has pods of an earlier template. */
+export type Replicas = Record<'wanted' | 'ready', number>;
+
 /** What an object says about itself as a member of a Fleet, whatever its kind. */
 export interface MemberState {
   /** What stands in the field for the version. */
@@ -30,6 +33,10 @@ export interface MemberState {
   /** Undefined if its health is not assessed. */
   isHealthy: boolean | undefined;
   isDegraded: boolean;
+  /** It is down, and counts as Degraded when that has lasted so long. */
+  degradesInMs: number | undefined;
+  /** Undefined if it does not count its pods. */
+  replicas: Replicas | undefined;
   /** Whether it has reports of pods. */
   reports: boolean;
   /** Why it takes no changes now, such as `suspended`. */

@@ -5,12 +5,12 @@ import { childrenOf, ownersOf } from '../drift/yielded.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { textAt, valueAt } from '../objects/pointer.ts';
 import { keepsPodsRunning } from '../pods/workload.ts';
+import type { Replicas } from './adapter.ts';
 
 // Whether the pods of a member run its version (docs/guides/fleet-members.md, "When a member runs a version").
 
 /** What a live workload says about its pods. */
-export interface WorkloadPods {
-  wanted: number;
+export interface WorkloadPods extends Replicas {
   /** Whether all its pods are made from its present template. */
   isUpdated: boolean;
   images: string[];
@@ -54,7 +54,7 @@ const UPDATING_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 /** @returns undefined if the live object is no workload */
 export function workloadPodsOf(object: KubeObject): WorkloadPods | undefined {
   if (!isWorkload(object)) return undefined;
-  const { wanted, all, updated, isCurrent } = podCountsOf(object);
+  const { wanted, all, updated, ready, isCurrent } = podCountsOf(object);
   const isCounted = object.apiVersion === 'apps/v1' && UPDATING_KINDS.includes(object.kind);
   const editors = ['f:spec', 'f:template', 'f:spec'].reduce(
     (sets, step) => childrenOf(sets, (element) => element === step),
@@ -62,6 +62,7 @@ export function workloadPodsOf(object: KubeObject): WorkloadPods | undefined {
   );
   return {
     wanted,
+    ready: all > updated && isCounted ? 0 : ready,
     isUpdated: !isCounted || (isCurrent && updated >= wanted && all <= updated),
     images: imagesOf(object),
     isEdited: editors.length > 0,
@@ -78,16 +79,19 @@ function imagesOf(object: KubeObject): string[] {
 /**
  * What speaks against it that the pods of a Release run its version. The workloads that name the version decide, or else all.
  * @param isNamed whether anything in the render names it
- * @returns undefined if nothing does
+ * @returns undefined if nothing does, and it has no workloads
  */
 export function doubtsAbout(
   workloads: readonly RenderedWorkload[],
   { version, isNamed }: { version: string | undefined; isNamed: boolean },
 ): Doubts | undefined {
   const naming = workloads.filter(({ object }) => names(JSON.stringify(object['spec']), version));
+  const total = (field: keyof Replicas): number =>
+    workloads.reduce((sum, { live }) => sum + (live?.[field] ?? 0), 0);
   const doubts = {
     ...aboutPods(naming.length > 0 ? naming : workloads, version),
     ...(!isNamed && { isUnnamed: true }),
+    ...(workloads.length > 0 && { replicas: { wanted: total('wanted'), ready: total('ready') } }),
   };
   return Object.keys(doubts).length === 0 ? undefined : doubts;
 }

@@ -38,7 +38,7 @@ export function readRelease(
   const attemptId = metadata.annotations?.[FLEET_ATTEMPT];
   const isTaken = attemptId !== undefined && !isStillWaiting(release, attemptId);
   const { running, reports, isAskedForVersion } = readRunningVersion(release, members, version);
-  const { pods, message, isUnnamed = version === undefined } = status.inFleet ?? {};
+  const { pods, message, replicas, isUnnamed = version === undefined } = status.inFleet ?? {};
   const ready = conditionOf(status.conditions, 'Ready');
   return {
     version,
@@ -50,6 +50,8 @@ export function readRelease(
     failure: isTaken || attemptId === undefined ? readFailure(release) : undefined,
     isHealthy: readHealth(release),
     isDegraded: conditionOf(status.conditions, 'Healthy')?.reason === 'Degraded',
+    degradesInMs: undefined,
+    replicas,
     heldBy: spec.suspend === true ? 'suspended' : spec.pin === undefined ? undefined : 'pinned',
     isManual: spec.syncPolicy?.mode === 'Manual',
     isEmpty: pods === 'None',

@@ -7,7 +7,7 @@ import { valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { Report } from '../reports/combine.ts';
 import { PRESSURES } from '../reports/podReport.ts';
-import type { MemberAdapter, MembersSpec, MemberState, VersionSlot } from './adapter.ts';
+import type { MemberAdapter, MembersSpec, MemberState, Replicas, VersionSlot } from './adapter.ts';
 import { fieldPatch, fieldSlotOf, firstLineOf, isImageField, markOf, versionAt } from './field.ts';
 
 /** A custom resource whose operator runs the version. */
@@ -29,6 +29,7 @@ export const RESOURCE_MEMBERS: MemberAdapter = {
       detail: isCurrent ? detail : 'its operator has not seen the last change yet',
       reports: reportPath !== undefined || report !== undefined,
       isEmpty: valueAt(object, '/spec/replicas') === 0 || report?.pods === 0,
+      ...{ replicas: replicasIn(object), degradesInMs: undefined },
       ...{ isAskedForVersion: false, isTaken: true, failure: undefined, isDegraded: false },
       ...{ heldBy: undefined, isManual: false, pods: undefined, isStuck: false, unnamedIn: undefined },
     };
@@ -47,6 +48,12 @@ function slotOf(object: KubeObject, members: Pick<MembersSpec, 'versionPath'>): 
   const slot = fieldSlotOf(object, members);
   const isMissing = (slot?.version ?? '') === '' && slot?.prefix === '';
   return isMissing && isImageField(members.versionPath ?? '') ? undefined : slot;
+}
+
+/** Many operators count pods as a Deployment does. */
+function replicasIn(object: KubeObject): Replicas | undefined {
+  const [wanted, ready] = [valueAt(object, '/spec/replicas'), valueAt(object, '/status/readyReplicas')];
+  return typeof wanted === 'number' && typeof ready === 'number' ? { wanted, ready } : undefined;
 }
 
 type Health = Pick<MemberState, 'isHealthy' | 'detail'>;

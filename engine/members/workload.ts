@@ -20,6 +20,8 @@ export const WORKLOAD_MEMBERS: MemberAdapter = {
       failure: isFailed ? { reason: 'Degraded', message, mayPass: true, mayBeOld: true } : undefined,
       isHealthy: state === 'Unknown' ? undefined : state === 'Healthy',
       isDegraded: isFailed,
+      degradesInMs: state === 'Progressing' ? degradesInMs(object) : undefined,
+      replicas: { wanted, ready: all > updated ? 0 : ready },
       heldBy: valueAt(object, '/spec/paused') === true ? 'paused' : undefined,
       isEmpty: wanted === 0,
       pods: all > updated ? 'Old' : undefined,
@@ -43,6 +45,14 @@ export const WORKLOAD_MEMBERS: MemberAdapter = {
     };
   },
 };
+
+const END_OF_TIME = new Date(8.64e15);
+
+/** A member is read only when it changes, so the Fleet measures the time of an outage itself. */
+function degradesInMs(object: KubeObject): number | undefined {
+  if (assess(object, END_OF_TIME).state !== 'Degraded') return undefined;
+  return 1000 * Number(valueAt(object, '/spec/progressDeadlineSeconds') ?? 600);
+}
 
 function withoutTag({ container = '' }: MembersSpec): string {
   return `it has no container ${container} with an image tag`;

@@ -126,6 +126,12 @@ spec:
                         type: string
                         description: Name for messages.
                         maxLength: 63
+                      percent:
+                        type: integer
+                        description: Its limit, as in the Fleet.
+                        format: int64
+                        minimum: 0
+                        maximum: 9007199254740991
                       accounts:
                         type: integer
                         description: Number of accounts.
@@ -254,7 +260,7 @@ spec:
                     - Waiting
                     - Updating
                     - Soaking
-                  description: "Waiting: for members to be measured. Updating: until all members run the version and pass the gate. Soaking: the gate has to hold."
+                  description: "Waiting: until the wave may begin. Updating: until all members run the version and pass the gate. Soaking: the gate has to hold."
                 waiting:
                   type: object
                   required:
@@ -323,7 +329,7 @@ spec:
                       description: The reading from which the deadline of the wave runs.
                     healthyFrom:
                       type: number
-                      description: The reading from which the soak runs.
+                      description: The reading from which the gate has held. It runs on until the next wave begins.
                   description: Seconds that the rollout was running under a live controller. Soaks and deadlines are measured with it.
                 canary:
                   type: object
@@ -400,7 +406,7 @@ spec:
                     baseline:
                       type: number
                       description: Its value before the update.
-                  description: The member that last made the soak of this wave start over.
+                  description: The member that last made the soak start over, in this wave or in the wait for it.
                 idleWave:
                   type: integer
                   description: The wave that has paused for lack of traffic. A resume passes it, unless it is the canary.

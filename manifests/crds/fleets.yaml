@@ -1059,6 +1059,15 @@ spec:
                   format: int64
                   minimum: 0
                   maximum: 9007199254740991
+                mixedAccounts:
+                  type: array
+                  items:
+                    type: string
+                    description: An account.
+                    maxLength: 317
+                  description: The first accounts of which the selector of a wave matches only some members.
+                  maxItems: 20
+                  x-kubernetes-list-type: atomic
                 missingAccounts:
                   type: array
                   items:

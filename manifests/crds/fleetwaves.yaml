@@ -108,6 +108,43 @@ spec:
                         maxProperties: 40
                         additionalProperties:
                           type: number
+                      idle:
+                        type: array
+                        items:
+                          type: string
+                          description: A signal.
+                          maxLength: 63
+                        description: The signals for which it had too little traffic before the update.
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                      busy:
+                        type: array
+                        items:
+                          type: string
+                          description: A signal.
+                          maxLength: 63
+                        description: The signals for which it had traffic before the update.
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                      wasFailing:
+                        type: object
+                        description: The values from Prometheus that failed already when its update began.
+                        maxProperties: 40
+                        additionalProperties:
+                          type: number
+                      early:
+                        type: object
+                        properties:
+                          approval:
+                            type: integer
+                            description: The wave whose approval it needed for that version.
+                            format: int64
+                            minimum: 0
+                            maximum: 9007199254740991
+                          hasFailed:
+                            type: boolean
+                            description: Whether it was seen failing with that version.
+                        description: It has a version that never completed. If that breaks it, it comes right after the canary.
                       kept:
                         type: object
                         properties:
@@ -117,6 +154,24 @@ spec:
                             maxProperties: 40
                             additionalProperties:
                               type: number
+                          idle:
+                            type: array
+                            items:
+                              type: string
+                              description: A signal.
+                              maxLength: 63
+                            description: The signals for which it had too little traffic before the update.
+                            maxItems: 32
+                            x-kubernetes-list-type: atomic
+                          busy:
+                            type: array
+                            items:
+                              type: string
+                              description: A signal.
+                              maxLength: 63
+                            description: The signals for which it had traffic before the update.
+                            maxItems: 32
+                            x-kubernetes-list-type: atomic
                           exempt:
                             type: string
                             enum:

@@ -4037,6 +4037,25 @@ spec:
                     isUnnamed:
                       type: boolean
                       description: Nothing in the render names the version.
+                    replicas:
+                      type: object
+                      required:
+                        - wanted
+                        - ready
+                      properties:
+                        wanted:
+                          type: integer
+                          description: The pods that they should have.
+                          format: int64
+                          minimum: 0
+                          maximum: 9007199254740991
+                        ready:
+                          type: integer
+                          description: The ready pods of those workloads that have no pod of an earlier template.
+                          format: int64
+                          minimum: 0
+                          maximum: 9007199254740991
+                      description: The pods of all its workloads, by which the Fleet tells a scale-up from a failure.
                   description: "Only for a member of a Fleet: why it may not run its version."
                 contentType:
                   type: string

@@ -4,7 +4,7 @@ import { RESOURCES } from '../../api/group.ts';
 import { memberOf } from '../../engine/fleet/members/member.ts';
 import { keeperOf } from '../../engine/fleet/members/membership.ts';
 import { planNext } from '../../engine/fleet/rollout/start.ts';
-import { missingAccounts, type PlannedWave } from '../../engine/fleet/members/waves.ts';
+import { missingAccounts, mixedAccounts, type PlannedWave } from '../../engine/fleet/members/waves.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import type { Command } from '../cli/command.ts';
 import { field, joinSections, type Page, paragraph } from '../../client/lines/page.ts';
@@ -17,7 +17,8 @@ import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { labelSelectorText } from '../../kube/find.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { manualText, missingLines, named } from './statusPage.ts';
+import { accountLines, manualText, named, type OddAccounts } from './statusPage.ts';
+import type { FleetWave } from '../../api/fleet/wave.ts';
 
 /** Accounts that are named in the table. */
 const MAX_ACCOUNTS = 4;
@@ -33,22 +34,23 @@ const UNKNOWN = {
 /** `fleet plan NAME`: the waves of the next rollout, before it starts. */
 export const fleetPlan: Command = async (call) => {
   const { flags, name = '', io } = call;
-  const { waves, missing } = await withSession(flags, io.env, (session) => planOf(session, name));
+  const { waves, ...accounts } = await withSession(flags, io.env, (session) => planOf(session, name));
   await printResult(call, waves.map(dataOf), (page) => [
     ...planPage(waves, page, flags.output === 'wide'),
-    ...missingLines(missing, page),
+    ...accountLines(accounts, page),
   ]);
   return 0;
 };
 
-async function planOf(session: Session, name: string): Promise<{ waves: PlannedWave[]; missing: string[] }> {
+async function planOf(session: Session, name: string): Promise<{ waves: PlannedWave[] } & OddAccounts> {
   const { client, namespace } = session;
   const fleet = await getNamed<Fleet>(session, RESOURCES.Fleet, name);
   const isEverywhere = fleet.spec.members.namespaceSelector !== undefined;
-  const [objects, fleets, rollouts, namespaces] = await Promise.all([
+  const [objects, fleets, rollouts, parts, namespaces] = await Promise.all([
     candidatesOf(session, fleet),
     client.listAll<Fleet>(RESOURCES.Fleet, isEverywhere ? {} : { namespace }),
     client.listAll<FleetRollout>(RESOURCES.FleetRollout, { namespace }),
+    client.listAll<FleetWave>(RESOURCES.FleetWave, { namespace }),
     isEverywhere ? client.listAll(NAMESPACES, { metadataOnly: true }) : { items: [] },
   ]);
   const labels = new Map(namespaces.items.map(({ metadata }) => [metadata.name, metadata.labels ?? {}]));
@@ -62,8 +64,9 @@ async function planOf(session: Session, name: string): Promise<{ waves: PlannedW
     .filter(({ spec }) => spec.fleet === name)
     .sort((a, b) => a.spec.number - b.spec.number);
   return {
-    waves: planNext({ fleet, rollouts: own, members }),
-    missing: missingAccounts(fleet.spec, members),
+    waves: planNext({ fleet, rollouts: own, members, waves: parts.items }),
+    missingAccounts: missingAccounts(fleet.spec, members),
+    mixedAccounts: mixedAccounts(fleet.spec, members),
   };
 }
 

@@ -11,6 +11,7 @@ import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import { span } from '../../client/text/span.ts';
 import { EXCEPT_FOR } from '../../api/storedPhrases.ts';
 import { type Wave, number, isBegun, waveState, soaked } from '../../client/lines/fleetWaves.ts';
+import { mixedWarnings } from '../../engine/fleet/warnings.ts';
 
 /** The page of `fleet status`: what the Fleet does, and how far each wave is. */
 export function fleetPage(state: FleetState, page: Page): string[] {
@@ -122,7 +123,7 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
     ...(status.signals === undefined || status.mode === 'Expedited'
       ? []
       : field(page, 'Gated by', gateText(state))),
-    ...missingLines(fleet.status?.missingAccounts ?? [], page),
+    ...accountLines(fleet.status ?? {}, page),
     ...field(page, 'Canary', canaryText(status)),
     ...(out === '' ? [] : field(page, 'Left out', out)),
     ...(manual.length === 0 ? [] : field(page, 'Manual', manualText(manual, members?.manual ?? 0))),
@@ -154,9 +155,15 @@ function pauseText(
   return `${ago(at, now)} by the gate${signal === undefined ? '' : `: ${signal}${who}`}`;
 }
 
-export function missingLines(accounts: readonly string[], page: Page): string[] {
-  const text = `no member has the account ${named(accounts, accounts.length)}: correct spec.ownAccounts`;
-  return accounts.length === 0 ? [] : field(page, 'Warning', text);
+export type OddAccounts = Pick<FleetStatus, 'missingAccounts' | 'mixedAccounts'>;
+
+export function accountLines(
+  { missingAccounts = [], mixedAccounts = [] }: OddAccounts,
+  page: Page,
+): string[] {
+  const missing = `no member has the account ${named(missingAccounts, missingAccounts.length)}: correct spec.ownAccounts`;
+  const warnings = [...(missingAccounts.length === 0 ? [] : [missing]), ...mixedWarnings(mixedAccounts)];
+  return warnings.flatMap((text) => field(page, 'Warning', text));
 }
 
 /** The signals of a Fleet, without the standard ones that no member has. */

@@ -7,7 +7,10 @@ import { endText, leftBehind, leftOutText } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';
 import { fleetCondition } from './table.ts';
-import { failingText, lateText, nextText } from '../../client/lines/fleetWhy.ts';
+import { failingText, lateText, nextText, recoveredText } from '../../client/lines/fleetWhy.ts';
+import { NOT_READY_WITH_IT } from '../../api/storedPhrases.ts';
+import { count } from '../../api/text.ts';
+import { isLater } from '../../engine/fleet/state/versions.ts';
 
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
 export function whyPage(state: FleetState & { causes: Causes }, page: Page): string[] {
@@ -37,40 +40,25 @@ export function whyPage(state: FleetState & { causes: Causes }, page: Page): str
     return [
       ...headline(page, subject, ` has completed ${rollout.spec.version}, but ${converged.message}`, 'warn'),
       ...leftOut,
-    ];
-  const isOver = phase !== 'Running' && phase !== 'Paused';
-  const { hold } = fleet.status ?? {};
-  if (isOver && hold !== undefined)
-    return [
-      ...headline(page, subject, ` is held at ${hold.version}: ${hold.declared} is not rolled out`, 'warn'),
-      ...leftOut,
-      ...field(page, 'Then', 'the hold ends when another version is declared'),
-      ...field(
-        { ...page, width: Infinity },
-        'Try again',
-        `kubectl convoy fleet clear-hold ${name} -n ${namespace} --reason "…"`,
-      ),
-    ];
-  const behind = leftBehind(state);
-  if (isOver)
-    return [
-      ...headline(
-        page,
-        subject,
-        phase === 'Aborted'
-          ? ` is stopped: ${rollout.metadata.name} is Aborted, and its members keep what they have`
-          : ` waits for nothing: ${rollout.metadata.name} is ${phase ?? 'not started'}`,
-        phase === 'Completed' && behind === '' ? 'good' : 'warn',
-      ),
-      ...(behind === '' ? [] : field(page, 'Left behind', behind)),
-      ...leftOut,
       ...commands(state, rollout, page),
     ];
+  if (phase !== 'Running' && phase !== 'Paused') {
+    const behind = leftBehind(state);
+    return [
+      ...ending(subject, state, rollout, page),
+      ...(behind === '' ? [] : field(page, 'Left behind', behind)),
+      ...leftOut,
+      ...holdLines(state, page),
+      ...commands(state, rollout, page),
+    ];
+  }
+  const recovered = recoveredText(rollout.status);
   return [
     ...verdict(subject, rollout.status, page),
     ...(rollout.status.failing ?? [])
       .slice(0, MAX_NAMED)
       .flatMap((one) => withCause(one.member, failingText(one, signals))),
+    ...(recovered === undefined ? [] : paragraph(page, recovered, '')),
     ...late.flatMap((one) => withCause(one.member, lateText(one))),
     ...leftOut,
     ...field(page, 'Then', nextText(rollout)),
@@ -100,27 +88,91 @@ function verdict(
   );
 }
 
-function commands({ fleet }: FleetState, rollout: FleetRollout, page: Page): string[] {
-  const { name, namespace = '' } = fleet.metadata;
-  const { currentVersion } = fleet.status ?? {};
-  const command = (verb: string): string => `kubectl convoy fleet ${verb} -n ${namespace} --reason "…"`;
-  const wide = { ...page, width: Infinity };
-  const back =
-    currentVersion === undefined || currentVersion === rollout.spec.version
-      ? []
-      : field(
-          wide,
-          rollout.spec.completedBefore ? 'Give up' : 'Go back',
-          command(`set-version ${name} ${currentVersion} --expedite`),
-        );
-  if (rollout.status?.state !== 'Paused') return rollout.status?.state === 'Aborted' ? back : [];
+function ending(
+  subject: string,
+  state: FleetState,
+  { metadata, spec, status }: FleetRollout,
+  page: Page,
+): string[] {
+  const { hold } = state.fleet.status ?? {};
+  if (status?.state === 'Aborted')
+    return headline(
+      page,
+      subject,
+      ` is stopped: ${metadata.name} is Aborted, and its members keep what they have`,
+      'warn',
+    );
+  const down = downIn(state);
+  if (down > 0)
+    return [
+      ...headline(
+        page,
+        subject,
+        ` has completed ${spec.version}, but ${count(down, 'member')} ${down === 1 ? 'is' : 'are'} not ready`,
+        'bad',
+      ),
+      ...paragraph(page, fleetCondition(state.fleet, 'Converged')?.message ?? '', ''),
+    ];
+  if (hold !== undefined && !isAhead(hold))
+    return headline(page, subject, ` is held at ${hold.version}: ${hold.declared} is not rolled out`, 'warn');
+  const isClear = status?.state === 'Completed' && leftBehind(state) === '';
+  return headline(
+    page,
+    subject,
+    ` waits for nothing: ${metadata.name} is ${status?.state ?? 'not started'}`,
+    isClear ? 'good' : 'warn',
+  );
+}
+
+function downIn({ fleet }: FleetState): number {
+  const { total = 0, skipped = 0, ready = 0 } = fleet.status?.members ?? {};
+  // A member without a health check is never counted as ready.
+  return fleetCondition(fleet, 'Converged')?.message.includes(NOT_READY_WITH_IT) === true
+    ? total - skipped - ready
+    : 0;
+}
+
+/** `set-version` has moved on from the spec, so that the end of the hold would be a downgrade. */
+function isAhead({ version, declared }: Record<'version' | 'declared', string>): boolean {
+  return isLater(version, declared);
+}
+
+function holdLines(state: FleetState, page: Page): string[] {
+  const { hold } = state.fleet.status ?? {};
+  if (hold === undefined) return [];
+  if (isAhead(hold) || state.rollout?.status?.state === 'Aborted')
+    return field(page, 'Held', `the spec declares ${hold.declared}, which is not rolled out`);
   return [
-    ...field(
-      wide,
-      rollout.status.pause?.signal === 'Downgrade' ? 'Downgrade' : 'Try again',
-      command(`resume ${name}`),
-    ),
-    ...(rollout.spec.completedBefore ? field(wide, 'Update all', command(`expedite ${name}`)) : []),
+    ...field(page, 'Then', 'the hold ends when another version is declared'),
+    ...command(state, page, 'Try again', `clear-hold ${state.fleet.metadata.name}`),
+  ];
+}
+
+function command({ fleet }: FleetState, page: Page, label: string, verb: string): string[] {
+  const text = `kubectl convoy fleet ${verb} -n ${fleet.metadata.namespace ?? ''} --reason "…"`;
+  return field({ ...page, width: Infinity }, label, text);
+}
+
+function commands(state: FleetState, { spec, status = {} }: FleetRollout, page: Page): string[] {
+  const { name } = state.fleet.metadata;
+  const { currentVersion, completedVersions = [] } = state.fleet.status ?? {};
+  const set = (label: string, version: string | undefined): string[] =>
+    version === undefined || version === spec.version
+      ? []
+      : command(state, page, label, `set-version ${name} ${version} --expedite`);
+  const isDowngrade = status.pause?.signal === 'Downgrade';
+  const back = set(isDowngrade ? 'Keep' : spec.completedBefore ? 'Give up' : 'Go back', currentVersion);
+  if (status.state === 'Completed') {
+    // The version before may be the bad one that this rollout has left.
+    const before = completedVersions.find((one) => one !== spec.version && !isLater(one, spec.version));
+    return downIn(state) > 0 ? set('Go back', before) : [];
+  }
+  if (status.state === 'Aborted')
+    return [...command(state, page, 'Go on', `set-version ${name} ${spec.version}`), ...back];
+  if (status.state !== 'Paused') return [];
+  return [
+    ...command(state, page, isDowngrade ? 'Downgrade' : 'Try again', `resume ${name}`),
+    ...(spec.completedBefore ? command(state, page, 'Update all', `expedite ${name}`) : []),
     ...back,
   ];
 }

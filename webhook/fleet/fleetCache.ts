@@ -1,17 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
-import { accountWarnings } from '../../engine/fleet/warnings.ts';
+import { accountWarnings, mixedWarnings } from '../../engine/fleet/warnings.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave, FleetWaveMember } from '../../api/fleet/wave.ts';
 import { type ConvoyKind, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
-import { accountOf, readPlacement } from '../../engine/fleet/members/member.ts';
+import { accountOf, bringsItsVersion, readPlacement } from '../../engine/fleet/members/member.ts';
 import { hasRights, isSelected, keeperOf } from '../../engine/fleet/members/membership.ts';
 import { currentRollout } from '../../engine/fleet/state/situation.ts';
 import { type Update, updatesOf } from '../../engine/fleet/members/updates.ts';
 import { versionFor } from '../../engine/fleet/state/versions.ts';
-import { planWaves } from '../../engine/fleet/members/waves.ts';
+import { mixedAccounts, planWaves } from '../../engine/fleet/members/waves.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
@@ -85,9 +85,10 @@ export class FleetCache {
   }
 
   /** @returns undefined if the Fleet leaves the version to this new member */
-  versionOf(fleet: Fleet, member: KubeObject): string | undefined {
+  versionOf(fleet: Fleet, member: KubeObject, version: string | undefined): string | undefined {
     const situation = { fleet, ...this.#recordsOf(fleet), updateOf: new Map() };
-    return versionFor(situation, { uid: '', account: accountOf(member, fleet.spec) });
+    const hasOwnVersion = version !== undefined && bringsItsVersion(member);
+    return versionFor(situation, { uid: '', account: accountOf(member, fleet.spec), hasOwnVersion });
   }
 
   /** The members of the last rollout; undefined if an edited Fleet may have others, or if that was not for all. */
@@ -115,12 +116,11 @@ export class FleetCache {
   /** Says what is probably a mistake in a Fleet, given all Releases. */
   warningsAbout(fleet: Fleet, releases: readonly (KubeObject & { isAssessed: boolean })[]): string[] {
     const members = releases.filter((release) => isSelected(fleet, release, this.#labelsOf));
+    const placed = members.map((member) => readPlacement(member, fleet.spec));
     const blind = members.filter(({ isAssessed }) => !isAssessed).map(({ metadata }) => metadata.name);
     return [
-      ...accountWarnings(
-        fleet.spec,
-        members.map((member) => readPlacement(member, fleet.spec)),
-      ),
+      ...accountWarnings(fleet.spec, placed),
+      ...mixedWarnings(mixedAccounts(fleet.spec, placed)),
       ...(blind.length === 0
         ? []
         : [

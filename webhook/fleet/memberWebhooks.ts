@@ -1,6 +1,5 @@
 import { hash } from 'node:crypto';
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import { FLEET_MANAGER } from '../../api/group.ts';
 import { groupOf, versionOf } from '../../api/object.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
 
@@ -34,12 +33,6 @@ export function memberWebhooks(fleets: readonly Fleet[]): { name: string }[] {
         namespaceSelector: namespaceSelector ?? {
           matchLabels: { 'kubernetes.io/metadata.name': metadata.namespace },
         },
-        matchConditions: [
-          {
-            name: 'not-by-the-fleet',
-            expression: `!has(request.options.fieldManager) || request.options.fieldManager != '${FLEET_MANAGER}'`,
-          },
-        ],
       };
       const name = hash('sha256', JSON.stringify(webhook)).slice(0, 16) + MEMBER_WEBHOOKS;
       return [name, { name, ...webhook }] as const;

@@ -1,14 +1,15 @@
-import { EDITED_BY, FLEET_HOLD } from '../../api/annotations.ts';
+import { EDITED_BY, FLEET_HOLD, SET_LABEL } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { ownedBy } from '../../api/ownership.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
 import type { Access } from '../review/access.ts';
 import type { PatchOperation, WantedAnnotations } from '../review/jsonPatch.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
-import { FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
+import { FIELD_MANAGER, FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
 import { slotPatches } from '../../engine/members/field.ts';
 import { placeKey } from '../../engine/members/versionPatch.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
+import { managedFieldsOf } from '../../engine/drift/mark.ts';
 
 /** A request whose object is not necessarily reviewed. */
 export type MutableRequest = Omit<ReviewedRequest, 'review'>;
@@ -42,6 +43,22 @@ export function ownerPatch(
 /** Records who last changed the version or the mode of a Fleet. Users cannot change the annotation themselves. */
 export function editorAnnotations({ user, isFleetEdit, oldObject }: MutableRequest): WantedAnnotations {
   return { [EDITED_BY]: isFleetEdit === true ? user : oldObject?.metadata.annotations?.[EDITED_BY] };
+}
+
+/**
+ * Takes the Fleet out of the managers of a member's fields. A server-side apply would otherwise conflict with it, before this webhook
+ * could keep the version. If the webhook is down, the Fleet stays a manager, and the conflict protects the version instead.
+ */
+export function managerPatch({ object, fieldManager, operation }: MutableRequest): PatchOperation[] {
+  if (fieldManager !== FLEET_MANAGER || operation !== 'UPDATE' || object === undefined) return [];
+  const managers = managedFieldsOf(object);
+  const index = managers.findIndex(({ manager }) => manager === FLEET_MANAGER);
+  // Convoy forces its conflicts. And without any manager, the next apply would find all fields taken.
+  const isOfConvoy =
+    managers.some(({ manager }) => manager === FIELD_MANAGER) || SET_LABEL in (object.metadata.labels ?? {});
+  return index < 0 || isOfConvoy || managers.length === 1
+    ? []
+    : [{ op: 'remove', path: `/metadata/managedFields/${index}` }];
 }
 
 /**
@@ -98,7 +115,7 @@ function wantedVersion(
   // The set corrects its Releases itself.
   if (fleet.spec.members.releaseSet !== undefined) return undefined;
   if (oldObject === undefined) {
-    const version = fleets.versionOf(fleet, object);
+    const version = fleets.versionOf(fleet, object, slot.version);
     return version === undefined || version === slot.version
       ? undefined
       : { fleet, patch: slotPatches(slot, version) };

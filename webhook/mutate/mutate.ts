@@ -5,7 +5,14 @@ import { isExempt } from '../review/exempt.ts';
 import { annotationPatch } from '../review/jsonPatch.ts';
 import { type AdmissionDecision, ALLOWED } from '../review/verdict.ts';
 import { allowerAnnotations } from './allowedBy.ts';
-import { actorPatch, editorAnnotations, type MutableRequest, ownerPatch, versionPatch } from './fleet.ts';
+import {
+  actorPatch,
+  editorAnnotations,
+  managerPatch,
+  type MutableRequest,
+  ownerPatch,
+  versionPatch,
+} from './fleet.ts';
 import { requesterAnnotations } from './requestedBy.ts';
 import { type ReleasesByLabels, waveAnnotations } from './syncWave.ts';
 import { actorName, holderAnnotations } from './actor.ts';
@@ -26,7 +33,10 @@ export async function mutate(
   request: MutableRequest,
   { releases, fleets, access, controllerUsers }: MutateServices,
 ): Promise<AdmissionDecision> {
-  if (request.object === undefined || isExempt(request, controllerUsers)) return ALLOWED;
+  if (request.object === undefined) return ALLOWED;
+  const manager = managerPatch(request);
+  if (isExempt(request, controllerUsers))
+    return manager.length === 0 ? ALLOWED : { allowed: true, patch: manager };
   const signed = { ...request, user: actorName(request) };
   const wanted = {
     ...waveAnnotations(request, releases),
@@ -41,6 +51,7 @@ export async function mutate(
     ...annotationPatch(request.object.metadata.annotations, wanted),
     ...(is('FleetAction', request) ? [...actorPatch(signed), ...ownerPatch(request, fleets)] : []),
     ...version,
+    ...manager,
   ];
   return { allowed: true, patch, ...(warnings.length > 0 && { warnings }) };
 }

@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
 import { firstLines } from '../../api/text.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
 import { syncRequestProblem } from '../../engine/admission/syncRequest.ts';
-import { accountWarnings, lateEdits } from '../../engine/fleet/warnings.ts';
+import { accountWarnings, lateEdits, mixedWarnings } from '../../engine/fleet/warnings.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
 import type { Access } from '../review/access.ts';
 import type { AdmissionRequest } from '../review/admissionReview.ts';
@@ -79,7 +80,10 @@ async function aboutRecordedMembers(
   const mayKnow =
     recorded !== undefined && (await access.mayRead(request, { ...RESOURCES.FleetWave, namespace }));
   const plan = `plan: not shown for members of this kind: once it is applied, run: kubectl convoy fleet plan ${name} -n ${namespace}`;
-  return [...(mayKnow ? accountWarnings(fleet.spec, recorded) : []), ...(isDryRun ? [plan] : [])];
+  const { spec, status } = fleets.named(namespace, name) ?? {};
+  const mixed = isDeepStrictEqual(spec?.waves, fleet.spec.waves) ? (status?.mixedAccounts ?? []) : [];
+  const known = mayKnow ? [...accountWarnings(fleet.spec, recorded), ...mixedWarnings(mixed)] : [];
+  return [...known, ...(isDryRun ? [plan] : [])];
 }
 
 const IN_REGISTRY =

@@ -20,7 +20,9 @@ export function inFleet(
     return {
       object,
       // Without an assessment, no reconcile follows when the pods have been updated.
-      live: isAssessed(release) ? live : { wanted: 1, images: [], isEdited: false, ...live, isUpdated: true },
+      live: isAssessed(release)
+        ? live
+        : { wanted: 1, images: [], isEdited: false, ...live, ready: 0, isUpdated: true },
       edits: isKept
         ? 'Kept'
         : yielded?.some((path) => path.startsWith('/spec/template')) === true

@@ -40,15 +40,45 @@ export function withHistory(
   return changed.length === 0 ? memory : new Map([...memory, ...changed]);
 }
 
+/** What the gate knows of a member from before its update. */
+export type Before = Pick<FleetWaveMember, 'baseline' | 'idle' | 'busy'>;
+
+export function beforeIn({ baseline, idle, busy }: Before): Before {
+  return defined({ baseline, idle, busy });
+}
+
+export function trafficOf(member: Member, signals: readonly Signal[]): Pick<Before, 'idle' | 'busy'> {
+  const checked = signals.filter(
+    ({ needsTraffic, onBreach }) => needsTraffic === true && onBreach !== 'Observe',
+  );
+  const idle = checked.flatMap(({ name }) => (member.idle.has(name) ? name : []));
+  const busy = checked.flatMap(({ name, of }) => (of(member) === undefined ? [] : name));
+  return { ...(idle.length > 0 && { idle }), ...(busy.length > 0 && { busy }) };
+}
+
 /** The present values of a member, or their medians over the window. */
-export function baselineOf(member: Member, { signals }: Gating, memory: Memory): Baseline {
+export function baselineOf(member: Member, { signals }: Gating, memory: Memory): Before {
   const { history = [] } = memory.get(member.key) ?? {};
   const baseline = levelsOf(member, signals);
   for (const { name } of history.length === 0 ? [] : levelled(signals)) {
     const values = history.flatMap(({ levels }) => levels[name] ?? []);
     if (values.length > 0) baseline[name] = medianOf(values);
   }
-  return baseline;
+  return { baseline, ...trafficOf(member, signals) };
+}
+
+/** For members that were idle: the median of each signal over all members that have a level from before the version. */
+export function typicalLevels(updates: readonly Update[], { signals }: Gating, version: string): Baseline {
+  const typical: Baseline = {};
+  for (const { name, of } of levelled(signals)) {
+    const values = updates.flatMap(({ record: { baseline, kept }, member }) => {
+      const isUntouched = kept === undefined && member !== undefined && member.version !== version;
+      return (baseline ?? kept?.baseline)?.[name] ?? (isUntouched ? of(member) : undefined) ?? [];
+    });
+    const finite = values.filter((value) => Number.isFinite(value));
+    if (finite.length > 0) typical[name] = medianOf(finite);
+  }
+  return typical;
 }
 
 /** What a member keeps from the rollout before: a hotfix has to undo the damage of a version that never completed. */
@@ -75,9 +105,9 @@ export function isAsFound({ attempt }: Member, completed: readonly string[]): bo
 
 /** What a member had before its update. */
 export function beforeUpdate(record: FleetWaveMember): NonNullable<FleetWaveMember['kept']> {
-  const { baseline, exempt, failedBefore, mustRecover, render } = record;
+  const { exempt, failedBefore, mustRecover, render } = record;
   const isOld = failedBefore === true && mustRecover !== true;
-  return defined({ baseline, exempt, ...(isOld && { failedBefore }), render });
+  return defined({ ...beforeIn(record), exempt, ...(isOld && { failedBefore }), render });
 }
 
 function hasControl({ gate }: FleetSpec): boolean {

@@ -6,6 +6,8 @@ import { type Baseline, fixedBreach, judge, type Verdict } from './judge.ts';
 import { lacks } from '../members/member.ts';
 import type { Gating } from './signals.ts';
 import { isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+import { typicalLevels } from './baseline.ts';
+import { isOldError, withOldErrors } from './oldErrors.ts';
 
 /** What the gate says about the members that were updated so far. */
 export interface Gate {
@@ -14,6 +16,8 @@ export interface Gate {
   /** False if too many fail for the soak to go on. */
   isPassed: boolean;
   failing: readonly Failing[];
+  /** How many may fail. */
+  maxFailing: number;
   /** UIDs of the members of the canary that pass, also exempt ones. Empty once the version is proven. */
   passing: ReadonlySet<string>;
   verdicts: Verdicts;
@@ -29,7 +33,7 @@ export interface Failing {
   verdict: Exclude<Verdict, { is: 'passing' }>;
 }
 
-interface Judging {
+interface Circumstances {
   spec: FleetSpec;
   memory: Memory;
   gating: Gating;
@@ -39,6 +43,11 @@ interface Judging {
   canaryWave: number | undefined;
   /** The wave of the canary, even if the version is proven. */
   firstWave: number;
+}
+
+interface Judging extends Circumstances {
+  /** See typicalLevels. */
+  typical: () => Baseline;
 }
 
 /** True if the gate checks the member once it is updated. */
@@ -59,8 +68,13 @@ export function isFinished(update: Update, rollout: FleetRollout): boolean {
  * Judges every updated member. One that has not passed yet is not counted against the budget: it holds its own wave up, so that a bad
  * version does not get further.
  */
-export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, judging: Judging): Gate {
-  const { spec, canaryWave } = judging;
+export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, given: Circumstances): Gate {
+  const { spec, canaryWave, gating } = given;
+  let typical: Baseline | undefined;
+  const judging = {
+    ...given,
+    typical: () => (typical ??= typicalLevels(updates, gating, rollout.spec.version)),
+  };
   const passing = new Set<string>();
   const verdicts = { passing: 0, failing: 0, unmeasured: 0, exempt: 0 };
   const failing: Failing[] = [];
@@ -69,7 +83,10 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
     if (!isLive(update) || isAway(update) || update.member.isEmpty) continue;
     if (update.record.state === 'Waiting' && !hasBegunWithIt(update, rollout)) continue;
     const verdict = update.record.state === 'Converged' ? verdictOf(update, rollout, judging) : undefined;
-    const record = withFailedSignal(markedBy(verdict, update, rollout, judging), verdict);
+    const judged = withFailedSignal(markedBy(verdict, update, rollout, judging), verdict);
+    // The version before makes errors until its pods are gone.
+    const mayRise = judged.state === 'Scheduled' && judged.wasFailing !== undefined;
+    const record = mayRise ? withOldErrors(judged, update.member, gating.signals) : judged;
     if (record !== update.record) marked.set(update, { ...update, record });
     if (verdict === undefined) continue;
     // The member that has proven the version by recovering is not exempt any more.
@@ -82,17 +99,30 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
   const gated = verdicts.passing + verdicts.failing + verdicts.unmeasured;
   const maxFailing = mayFail(spec, gated);
   const counted = failing.filter(({ update }) => isFinished(update, rollout));
-  const critical = failing.filter(
-    ({ verdict }) => verdict.is === 'failing' && verdict.signal.onBreach === 'Pause',
-  );
+  const critical = failing.flatMap((one) => criticalOf(one, rollout, judging) ?? []);
   return {
     updates: marked.size === 0 ? updates : updates.map((update) => marked.get(update) ?? update),
     isPassed: counted.length <= maxFailing,
     failing,
+    maxFailing,
     passing,
     verdicts,
     critical: critical.length > maxFailing ? critical[0] : undefined,
   };
+}
+
+/** The failure of a member that pauses the rollout at once. Errors from before its update do not, but must hide no other signal. */
+function criticalOf(
+  { update, verdict }: Failing,
+  rollout: FleetRollout,
+  judging: Judging,
+): Failing | undefined {
+  if (verdict.is !== 'failing' || verdict.signal.onBreach !== 'Pause') return undefined;
+  if (!isOldError(update.record, update.member, verdict.signal)) return { update, verdict };
+  const signals = judging.gating.signals.filter((signal) => signal !== verdict.signal);
+  const rest = { ...judging, gating: { ...judging.gating, signals } };
+  const other = verdictBy(update, rollout, rest);
+  return other.is === 'passing' ? undefined : criticalOf({ update, verdict: other }, rollout, rest);
 }
 
 /** It had the version without an update, in a wave that has begun. It is not gated before its turn, but its failure is remembered. */
@@ -168,11 +198,12 @@ function verdictOf(update: LiveUpdate, rollout: FleetRollout, judging: Judging):
 function verdictBy(
   { record, member }: LiveUpdate,
   { spec, status }: FleetRollout,
-  { gating, memory, control }: Judging,
+  { gating, memory, control, typical }: Judging,
 ): Verdict {
   if (lacks(member, spec.version)) return { is: 'unmeasured', signal: 'version', lacks: 'version' };
   const { report, reportBefore, grown } = memory.get(member.key) ?? {};
-  const { baseline, passed, failedIn, failedSignal = '' } = record;
+  const { passed, failedIn, failedSignal = '' } = record;
+  const baseline = record.idle === undefined ? record.baseline : withTypical(record, typical());
   const before = reportBefore ?? (passed === true ? report : undefined);
   const drift = control && driftOf(control, record, gating);
   const verdict = judge(member, { ...gating, baseline, before, counted: grown?.from, drift });
@@ -181,6 +212,14 @@ function verdictBy(
   return verdict.is === 'passing' && isDeserted
     ? { is: 'unmeasured', signal: failedSignal, lacks: 'traffic' }
     : verdict;
+}
+
+/** A member that was idle is compared with those that have a baseline. */
+function withTypical({ idle = [], baseline }: LiveUpdate['record'], typical: Baseline): Baseline {
+  return {
+    ...Object.fromEntries(Object.entries(typical).filter(([name]) => idle.includes(name))),
+    ...baseline,
+  };
 }
 
 /** What the control group had changed before the member was scheduled is in its baseline already. */

@@ -99,6 +99,11 @@ export function levelsOf(member: Member, signals: readonly Signal[]): Baseline {
   return levels;
 }
 
+/** Whether a level is outside its limits or its tolerance. */
+export function failsLevel(value: number, signal: Signal, baseline: number | undefined): boolean {
+  return isOutside(value, signal) || isWorse(value, signal, baseline);
+}
+
 function breachOf(signal: Signal, value: number, baseline: number | undefined): Breach {
   // JSON has no infinity.
   const finite = Math.min(Math.max(value, -Number.MAX_VALUE), Number.MAX_VALUE);

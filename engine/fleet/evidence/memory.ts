@@ -1,5 +1,5 @@
 import type { Report } from '../../reports/combine.ts';
-import type { Member } from '../members/member.ts';
+import { isWell, type Member } from '../members/member.ts';
 import { type Baseline, fixedBreach } from './judge.ts';
 import type { Signal } from './signals.ts';
 
@@ -16,6 +16,8 @@ export interface Remembered {
   troubledSinceMs: number | undefined;
   /** Since when it is Degraded with the version that it runs. */
   degradedSinceMs: number | undefined;
+  /** The member as it was when it was last well, as long as nothing but its number of pods has changed since; and when that began. */
+  scaling: { from: Member; sinceMs: number } | undefined;
   running: string | undefined;
   runningSinceMs: number;
   /** The last version that it was known to run; empty after it was left out, or an edit has replaced the version. */
@@ -48,6 +50,7 @@ const NOTHING: Remembered = {
   unwellSinceMs: undefined,
   troubledSinceMs: undefined,
   degradedSinceMs: undefined,
+  scaling: undefined,
   running: undefined,
   runningSinceMs: 0,
   ran: undefined,
@@ -115,7 +118,8 @@ function next(
   const { running, isDegraded, failure, sample } = member;
   const unwellSinceMs = since(fixedBreach(member, signals) !== undefined, before.unwellSinceMs);
   const troubledSinceMs = since(failure?.mayPass === true, before.troubledSinceMs);
-  const degradedSinceMs = since(isDegraded, before.running === running ? before.degradedSinceMs : undefined);
+  const isDown = isDegraded || member.degradesInMs !== undefined;
+  const degradedSinceMs = since(isDown, before.running === running ? before.degradedSinceMs : undefined);
   const report = sample?.report;
   const isNewReport = report?.sampledAt !== undefined && report.sampledAt !== before.report?.sampledAt;
   // A controller of another shard stores no report in which nothing has changed.
@@ -133,10 +137,26 @@ function next(
     unwellSinceMs,
     troubledSinceMs,
     degradedSinceMs,
+    scaling: scalingOf(before, member, nowMs),
     ...(isNewReport && { report, reportedMs: nowMs, reportBefore: before.report }),
     ...(before.running !== running && { history: NOTHING.history, runningSinceMs: nowMs }),
     ...(isSettled && { reportBefore: before.report }),
   };
+}
+
+function scalingOf(
+  { member: last, scaling }: Remembered,
+  member: Member,
+  nowMs: number,
+): Remembered['scaling'] {
+  const { replicas, version, failure, isDegraded } = member;
+  const begins = last !== undefined && last.replicas?.wanted !== replicas?.wanted && isWell(last);
+  const found = scaling ?? (begins ? { from: last, sinceMs: nowMs } : undefined);
+  if (found?.from.replicas === undefined || replicas === undefined || isWell(member)) return undefined;
+  const keepsItsPods = replicas.ready >= Math.min(replicas.wanted, found.from.replicas.wanted);
+  return keepsItsPods && version === found.from.version && failure === undefined && !isDegraded
+    ? found
+    : undefined;
 }
 
 /** A member that fails for less is restarting or being updated. */
@@ -154,8 +174,8 @@ export function isLongTroubled(memory: Memory, { key }: Member, nowMs: number): 
   return lasts(memory.get(key)?.troubledSinceMs, MINUTE_MS, nowMs);
 }
 
-export function isLongDegraded(memory: Memory, { key }: Member, nowMs: number): boolean {
-  return lasts(memory.get(key)?.degradedSinceMs, MINUTE_MS, nowMs);
+export function isLongDegraded(memory: Memory, { key, degradesInMs = 0 }: Member, nowMs: number): boolean {
+  return lasts(memory.get(key)?.degradedSinceMs, degradesInMs + MINUTE_MS, nowMs);
 }
 
 function lasts(sinceMs: number | undefined, ms: number, nowMs: number): boolean {

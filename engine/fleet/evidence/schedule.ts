@@ -4,13 +4,15 @@ import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import { allowed, leftBehind } from './budget.ts';
 import { isFinished } from './gate.ts';
-import { type Baseline, type Breach, fixedBreach, isMeasured, judge, levelsOf } from './judge.ts';
+import { type Baseline, type Breach, fixedBreach, isMeasured, levelsOf } from './judge.ts';
 import { type Member, runs } from '../members/member.ts';
 import { isLongUnwell, type Memory } from './memory.ts';
 import type { Gating } from './signals.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
-import { baselineOf, isAsFound } from './baseline.ts';
+import { baselineOf, beforeIn, isAsFound, trafficOf } from './baseline.ts';
 import { isProven } from './canary.ts';
+import { withOldErrors } from './oldErrors.ts';
+import { omit } from '../../objects/value.ts';
 
 /** Members that an expedited rollout updates at a time. */
 const EXPEDITED_AT_ONCE = 200;
@@ -143,42 +145,8 @@ export function ailingOf(
   });
 }
 
-/** Schedules the members of later waves that have been unhealthy for long. */
-export function scheduleSick(updates: readonly Update[], schedule: Schedule): readonly Update[] {
-  const { memory, upMs, unapproved } = schedule;
-  return fill(updates, schedule, (update) => {
-    const { wave, member } = update;
-    if (wave >= unapproved || !member.isReachable || !isLongUnwell(memory, member, upMs)) return undefined;
-    const record = begun(update, schedule, false);
-    return record?.exempt === 'Unhealthy' ? record : undefined;
-  });
-}
-
-/** On the way back to a completed version, the members that the abandoned one has broken do not wait for their wave. */
-export function scheduleBroken(updates: readonly Update[], schedule: Schedule): readonly Update[] {
-  const { unapproved, gating } = schedule;
-  return fill(updates, schedule, (update) => {
-    const { wave, record, member } = update;
-    if (
-      wave >= unapproved ||
-      record.kept === undefined ||
-      record.kept.exempt !== undefined ||
-      !member.isReachable
-    )
-      return undefined;
-    const verdict = judge(member, {
-      ...gating,
-      baseline: record.kept.baseline,
-      before: member.sample?.report,
-    });
-    return verdict.is === 'failing' || member.failure !== undefined
-      ? begun(update, schedule, true)
-      : undefined;
-  });
-}
-
 /** Fills the places that `pace` leaves. @param begin returns the record of a member that may be scheduled */
-function fill(
+export function fill(
   updates: readonly Update[],
   { rollout, spec, attempt }: Schedule,
   begin: (update: LiveUpdate) => FleetWaveMember | undefined,
@@ -226,11 +194,9 @@ export function scheduleAll(updates: readonly Update[], schedule: Schedule): rea
     const exempt = kept === undefined ? (exemptionOf(member, schedule) ?? record.exempt) : kept.exempt;
     // A later rollout may need it.
     const isNew = record.state === 'Waiting' && kept === undefined && isMeasured(member, gating);
-    const baseline = isNew ? baselineOf(member, gating, memory) : (record.baseline ?? record.kept?.baseline);
-    return {
-      ...update,
-      record: { ...scheduled(update, schedule), ...(exempt && { exempt }), ...(baseline && { baseline }) },
-    };
+    const known = record.baseline === undefined ? (record.kept ?? {}) : record;
+    const before = isNew ? baselineOf(member, gating, memory) : beforeIn(known);
+    return { ...update, record: { ...scheduled(update, schedule), ...(exempt && { exempt }), ...before } };
   });
 }
 
@@ -259,7 +225,7 @@ export function ranItBefore(
   )
     return undefined;
   const found = isAsFound(member, completed) && isMeasured(member, gating);
-  const before = record.kept ?? (found && { baseline: baselineOf(member, gating, memory) });
+  const before = record.kept ?? (found && baselineOf(member, gating, memory));
   return { ...record, ...(!completedBefore && before), state: 'Converged' };
 }
 
@@ -295,7 +261,7 @@ function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWav
 }
 
 /** @returns undefined if the member has to wait until its health is known */
-function begun(
+export function begun(
   update: LiveUpdate,
   schedule: Schedule,
   mayBeUnmeasured: boolean,
@@ -309,17 +275,18 @@ function begun(
   if (hasIt || kept !== undefined) {
     // What it has got from a version that never completed must not become its baseline, nor an excuse.
     const renewed = signals.filter(({ isCounter }) => acceptsLevels || isCounter === true);
-    const before = { ...scheduled(update, schedule), ...kept };
+    const known = { ...scheduled(update, schedule), ...kept };
+    const before = acceptsLevels ? { ...omit(known, 'idle', 'busy'), ...trafficOf(member, signals) } : known;
     const baseline = { ...before.baseline, ...levelsOf(member, renewed) };
-    return before.baseline === undefined && Object.keys(baseline).length === 0
-      ? before
-      : { ...before, baseline };
+    const record =
+      before.baseline === undefined && Object.keys(baseline).length === 0 ? before : { ...before, baseline };
+    return hasIt ? record : withOldErrors(record, member, signals);
   }
-  const { exempt: _, baseline: __, ...fresh } = scheduled(update, schedule);
+  const fresh = omit(scheduled(update, schedule), 'exempt', 'baseline', 'idle', 'busy');
   if (!member.isReachable) return fresh;
   if (!isMeasured(member, gating))
     return mayBeUnmeasured || needsVersion(update) ? { ...fresh, exempt: 'Unmeasured' } : undefined;
-  const measured = { ...fresh, baseline: baselineOf(member, gating, memory), ...(control && { control }) };
+  const measured = { ...fresh, ...baselineOf(member, gating, memory), ...(control && { control }) };
   if (fixedBreach(member, signals) === undefined) return measured;
   const mustWait =
     completed.includes(member.version ?? '') && !needsVersion(update) && !isLongUnwell(memory, member, upMs);

@@ -41,6 +41,10 @@ export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'
   isReachable: boolean;
   /** `<rollout>/<attempt>` of the last update by a Fleet. */
   attempt: string | undefined;
+  /** See bringsItsVersion. */
+  hasOwnVersion: boolean;
+  /** Only in the gate: its pods are being added or removed, and it is judged as it was before. */
+  isScaling?: boolean;
   /** Undefined until the first report. */
   sample: Sample | undefined;
   /** Values of signals of the Fleet that are not read from pods, by name. */
@@ -172,12 +176,15 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     region: labels[members.regionLabel ?? FLEET_DEFAULTS.regionLabel]?.slice(0, 63),
     skippedBy: deletionTimestamp === undefined ? held : 'being deleted',
     attempt: annotations[FLEET_ATTEMPT],
+    hasOwnVersion: version !== undefined && bringsItsVersion(object),
     version,
     running: isSameVersion(running, version) ? version : running,
     failure: failed ?? state.failure,
     isTaken,
     isHealthy,
     isDegraded,
+    degradesInMs: state.degradesInMs,
+    replicas: state.replicas,
     reports,
     isManual,
     isEmpty,
@@ -190,6 +197,13 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     values,
     idle,
   };
+}
+
+const RESTORED_BY_VELERO = 'velero.io/restore-name';
+
+/** Whether an object that is created keeps the version of its manifest: it is held, or it comes from a backup. */
+export function bringsItsVersion({ metadata: { annotations = {}, labels = {} } }: KubeObject): boolean {
+  return FLEET_HOLD in annotations || FLEET_ATTEMPT in annotations || RESTORED_BY_VELERO in labels;
 }
 
 /** Tags often have a `v` that the program does not report, or the reverse. */

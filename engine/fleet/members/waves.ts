@@ -3,6 +3,8 @@ import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import { compareText } from '../../objects/canonical.ts';
 import type { Member } from './member.ts';
 import { selects } from '../../mutations/target.ts';
+import { defined } from '../../objects/value.ts';
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 
 /** What decides about the wave of a member. */
 export type Placed = Pick<Member, 'key' | 'account' | 'usage' | 'labels'>;
@@ -17,24 +19,32 @@ export interface PlannedWave<M extends Placed = Member> {
   number: number;
   name: string;
   soak: string;
+  percent?: number;
   approval?: 'Required';
   accounts: readonly Account<M>[];
 }
 
 type WantedWave = NonNullable<FleetSpec['waves']>[number];
 
+/** The accounts that were the canary of an abandoned version, and their wave. */
+export interface FormerCanary extends Pick<PlannedWave, 'number' | 'name' | 'percent'> {
+  accounts: ReadonlySet<string>;
+}
+
 /**
  * Assigns the members to waves (docs/guides/fleet.md, "Waves"). The same members always give the same waves.
- * @param isFirst accounts that come first after wave 0
+ * @param isFirst accounts that come first after the canary
  */
 export function planWaves<M extends Placed>(
   { ownAccounts = [], canary, waves }: FleetSpec,
   members: readonly M[],
   isFirst: (account: Account<M>) => boolean,
+  former?: FormerCanary,
 ): PlannedWave<M>[] {
   const own = new Set(ownAccounts);
   const accounts = accountsOf(members);
-  const others = accounts.filter(({ name }) => !own.has(name)).sort(inOrder(isFirst));
+  const wasCanary = ({ name }: Account<M>): boolean => former?.accounts.has(name) === true;
+  const others = accounts.filter(({ name }) => !own.has(name)).sort(inOrder(wasCanary, isFirst));
   const planned: Omit<PlannedWave<M>, 'number'>[] = [
     {
       name: 'own accounts',
@@ -44,18 +54,54 @@ export function planWaves<M extends Placed>(
     },
   ];
   const left = new Set(others);
-  for (const wave of withRest(waves ?? FLEET_DEFAULTS.waves)) {
-    const { selector, percent = 100, soak = FLEET_DEFAULTS.soak, approval } = wave;
-    const matching = others.filter(
-      (account) => selector === undefined || account.members.every(({ labels }) => selects(selector, labels)),
+  const wanted = withRest(waves ?? FLEET_DEFAULTS.waves);
+  for (const [index, wave] of wanted.entries()) {
+    const { selector, percent, soak = FLEET_DEFAULTS.soak, approval } = wave;
+    const guards = wanted.slice(index + 1).filter(isGuard);
+    const matching = others.filter((account) => (isGuard(wave) ? hasSome : hasAll)(account, wave));
+    const open = matching.filter(
+      (account) =>
+        left.has(account) &&
+        ((selector !== undefined && hasAll(account, wave)) ||
+          !guards.some((guard) => hasSome(account, guard))),
     );
-    const taken = matching
-      .filter((account) => left.has(account))
-      .slice(0, Math.ceil((percent * matching.length) / 100));
+    const isAsBefore =
+      former?.number === index + 1 && former.name === nameOf(wave) && (former.percent ?? percent) === percent;
+    const again = isAsBefore && percent !== undefined ? open.filter(wasCanary) : [];
+    const taken =
+      again.length > 0 ? again : open.slice(0, Math.ceil(((percent ?? 100) * matching.length) / 100));
     for (const account of taken) left.delete(account);
-    planned.push({ name: nameOf(wave), soak, ...(approval && { approval }), accounts: taken });
+    planned.push({ name: nameOf(wave), soak, ...defined({ approval, percent }), accounts: taken });
   }
   return planned.map((wave, number) => ({ number, ...wave }));
+}
+
+/** Its approval guards each account with a member that it selects. */
+function isGuard({ selector, approval }: WantedWave): boolean {
+  return selector !== undefined && approval !== undefined;
+}
+
+function hasAll({ members }: Account<Placed>, { selector }: WantedWave): boolean {
+  return selector === undefined || members.every(({ labels }) => selects(selector, labels));
+}
+
+function hasSome({ members }: Account<Placed>, { selector }: WantedWave): boolean {
+  return selector === undefined || members.some(({ labels }) => selects(selector, labels));
+}
+
+/** The accounts of which the selector of a wave matches only some members. An account is never split, which users may not expect. */
+export function mixedAccounts(
+  { ownAccounts = [], waves = [] }: FleetSpec,
+  members: readonly Placed[],
+): string[] {
+  const selecting = waves.filter(({ selector }) => selector !== undefined);
+  if (selecting.length === 0) return [];
+  return [...Map.groupBy(members, ({ account }) => account)]
+    .map(([name, its]) => ({ name, usage: 0, members: its }))
+    .filter((one) => one.members.length > 1 && !ownAccounts.includes(one.name))
+    .filter((one) => selecting.some((wave) => hasSome(one, wave) && !hasAll(one, wave)))
+    .map(({ name }) => name)
+    .sort(compareText);
 }
 
 /**
@@ -71,13 +117,35 @@ export function wantedWaveOf(
   return number === 0 ? canary : wanted[number === count - 1 ? wanted.length - 1 : number - 1];
 }
 
-/** The wave for a member of a new account: the last one, unless a wave that selects it needs an approval. */
-export function selectingWaveOf(spec: FleetSpec, { labels, account }: Placed, count: number): number {
-  if (spec.ownAccounts?.includes(account) === true) return 0;
-  const index = (spec.waves ?? []).findIndex(
-    ({ selector, approval }) => approval !== undefined && selector !== undefined && selects(selector, labels),
-  );
-  return index < 0 ? count - 1 : Math.min(index + 1, count - 1);
+/** Whether a member needs the approval of a wave. With `percent`, later waves also have members that it selects. */
+export function isGuardedBy(
+  spec: FleetSpec,
+  rollout: FleetRollout,
+  number: number,
+  { wave, member }: { wave: number; member: Placed },
+): boolean {
+  if (wave <= number) return wave === number;
+  const { selector } = wantedWaveOf(spec, number, rollout.spec.waves.length) ?? {};
+  return selector !== undefined && selects(selector, member.labels);
+}
+
+/**
+ * The wave for a member that joins a rollout: that of its account, or else the last one. An approval that selects it comes first.
+ * @param ofAccount undefined for a new account
+ */
+export function joinedWaveOf(
+  spec: FleetSpec,
+  member: Placed,
+  count: number,
+  ofAccount: number | undefined,
+): number {
+  if (spec.ownAccounts?.includes(member.account) === true) return ofAccount ?? 0;
+  const alone = { name: '', usage: 0, members: [member] };
+  const { waves = [] } = spec;
+  const guard = Math.min(waves.findIndex((wave) => isGuard(wave) && hasAll(alone, wave)) + 1, count - 1);
+  if (ofAccount === undefined) return guard === 0 ? count - 1 : guard;
+  const its = waves[ofAccount - 1];
+  return its?.selector !== undefined && hasAll(alone, its) ? ofAccount : Math.max(ofAccount, guard);
 }
 
 /** The own accounts that no member has: usually a typing error, which makes customers the canary. */
@@ -114,9 +182,11 @@ export function accountsOf<M extends Placed>(members: readonly M[]): Account<M>[
 }
 
 /** The busiest accounts are last. */
-function inOrder<M extends Placed>(isFirst: (account: Account<M>) => boolean) {
+function inOrder<M extends Placed>(...firsts: ((account: Account<M>) => boolean)[]) {
   return (a: Account<M>, b: Account<M>): number =>
-    Number(isFirst(b)) - Number(isFirst(a)) || a.usage - b.usage || compareText(a.name, b.name);
+    firsts.reduce((order, isFirst) => order || Number(isFirst(b)) - Number(isFirst(a)), 0) ||
+    a.usage - b.usage ||
+    compareText(a.name, b.name);
 }
 
 const byKey = (a: Placed, b: Placed): number => compareText(a.key, b.key);

@@ -1,9 +1,8 @@
 // A rollout has a clock of its own, which runs only while a controller watches it. Users see the end of a wait as a time of day.
 import { timestamp } from '../../status/conditions.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
-import type { Look, StatusChange } from './look.ts';
+import { type Look, soakMsOf, type StatusChange } from './look.ts';
 import { waveDeadlineOf } from './pause.ts';
-import { soakMsOf } from './soak.ts';
 import { parseDuration } from '../../../api/duration.ts';
 
 const TIMED: ReadonlySet<string> = new Set(['Measurement', 'Update', 'Gate', 'Soak']);

@@ -11,10 +11,12 @@ import type { Gating } from '../evidence/signals.ts';
 import type { Situation } from '../state/situation.ts';
 import { isMeasured, levelsOf } from '../evidence/judge.ts';
 import { isDue, isGivenUp, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
-import { controlOf } from '../evidence/baseline.ts';
+import { controlOf, trafficOf } from '../evidence/baseline.ts';
 import { type Canary, canaryOf, isProven } from '../evidence/canary.ts';
 import type { Hold } from '../members/hold.ts';
 import { firstUnapproved, holdOf } from '../state/holds.ts';
+import { withScalingMembers } from '../evidence/scaling.ts';
+import { omit } from '../../objects/value.ts';
 
 /** What changes in the status of a rollout; undefined removes a field. */
 export type StatusChange = { [Field in keyof FleetRolloutStatus]?: FleetRolloutStatus[Field] | undefined };
@@ -37,7 +39,8 @@ export interface Look {
 }
 
 export function lookAt(situation: Situation, rollout: FleetRollout): Look {
-  const { fleet, updates, gating, memory, upMs, elapsedMs, unstoredMs } = situation;
+  const { fleet, gating, memory, upMs, elapsedMs, unstoredMs } = situation;
+  const updates = withScalingMembers(situation.updates, memory, upMs);
   const { spec } = fleet;
   const { status = {} } = rollout;
   const { attempt = 1, wave = 0 } = status;
@@ -81,7 +84,8 @@ function acceptLevels(updates: readonly Update[], attempt: number, gating: Gatin
     const { record, member } = update;
     const isDone = record.state !== 'Converged' || (record.attempt ?? 0) >= attempt;
     if (isDone || member === undefined || !isMeasured(member, gating)) return update;
-    return { ...update, record: { ...record, attempt, baseline: levelsOf(member, gating.signals) } };
+    const before = { baseline: levelsOf(member, gating.signals), ...trafficOf(member, gating.signals) };
+    return { ...update, record: { ...omit(record, 'idle', 'busy'), attempt, ...before } };
   });
 }
 
@@ -100,6 +104,25 @@ function attemptOf({ metadata, spec, status }: FleetRollout, { pace }: FleetSpec
 /** The deadline of a wave starts again when the rollout gives a member up. */
 function isNewlyBehind({ record }: Update, before: Update | undefined): boolean {
   return isGivenUp(record) && record.state !== before?.record.state;
+}
+
+/** Whether the gate is watched while a wave waits. Expedited rollouts and going back only wait. */
+export function isWatched({ rollout, status }: Look): boolean {
+  return !rollout.spec.completedBefore && (status.mode ?? 'Progressive') === 'Progressive';
+}
+
+/** The wave whose soak counts now. While a wave waits, that is the last one that has updated members. */
+export function soakingWave({ status, schedule: { wave }, gate }: Look): number {
+  if (status.step !== 'Waiting') return wave;
+  return gate.updates.findLast((one) => one.wave < wave && one.record.state !== 'Waiting')?.wave ?? wave;
+}
+
+export function soakOf(look: Look): string {
+  return look.rollout.spec.waves[soakingWave(look)]?.soak ?? '0s';
+}
+
+export function soakMsOf(look: Look): number {
+  return parseDuration(soakOf(look)) ?? 0;
 }
 
 /** True if this controller has just started and has not heard from every updated member yet. */

@@ -4,7 +4,7 @@ import { timestamp } from '../../status/conditions.ts';
 import { haveTooManyFailed, mayFail } from '../evidence/budget.ts';
 import { sinceMs } from '../members/clock.ts';
 import type { Failing } from '../evidence/gate.ts';
-import type { Look, StatusChange } from './look.ts';
+import { type Look, soakMsOf, type StatusChange } from './look.ts';
 import { ailingOf } from '../evidence/schedule.ts';
 import { problemOf } from '../evidence/observe.ts';
 import { isDue, isLive, type LiveUpdate } from '../members/updates.ts';
@@ -14,9 +14,9 @@ import type { FleetRolloutStatus, FleetRollout } from '../../../api/fleet/rollou
 type Pause = NonNullable<FleetRolloutStatus['pause']>;
 type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
 
-/** Why the rollout has to be paused now; undefined if it continues (docs/guides/fleet.md, "What pauses a rollout"). */
+/** Why the rollout has to be paused now; undefined if it continues (docs/reference/fleet-gate.md, "What pauses a rollout"). */
 export function reasonToPause(look: Look): Reason | undefined {
-  const { status, live, gate, schedule, behind, clock, hold } = look;
+  const { status, live, gate, schedule, behind, hold } = look;
   const isExpedited = status.mode === 'Expedited';
   if (hold?.isFinal === true) return { signal: 'Requirement', message: hold.message };
   const due = live.filter(({ record }) => isDue(record, schedule.attempt));
@@ -25,9 +25,17 @@ export function reasonToPause(look: Look): Reason | undefined {
   if (isExpedited && hold === undefined && due.length > later.length) return undefined;
   const doubt = ofDowngrade(later, look) ?? (isExpedited ? undefined : ofLost(look));
   if (doubt !== undefined) return doubt;
-  if (clock.healthyFrom === undefined && isPastDeadline(look)) return ofDeadline(look);
+  if (isPastDeadline(look) && !maySoakOn(look)) return ofDeadline(look);
   if (haveTooManyFailed(behind)) return ofFailure(look);
   return gate.critical !== undefined && !isExpedited ? ofSignal(gate.critical) : undefined;
+}
+
+/** The soak of a wave may outlast its deadline. One before a wave may only if it could never end in time. */
+function maySoakOn(look: Look): boolean {
+  const { clock, status } = look;
+  if (clock.healthyFrom === undefined) return false;
+  if (status.step !== 'Waiting') return true;
+  return status.waiting?.for === 'Soak' && soakMsOf(look) >= (parseDuration(waveDeadlineOf(look)) ?? 0);
 }
 
 function ofDowngrade(later: readonly LiveUpdate[], { rollout }: Look): Reason | undefined {
@@ -35,7 +43,7 @@ function ofDowngrade(later: readonly LiveUpdate[], { rollout }: Look): Reason | 
   if (first === undefined) return undefined;
   const { key, version = '' } = first.member;
   const more = later.length === 1 ? '' : ` (and ${later.length - 1} more)`;
-  const message = `${key} has joined with ${version}${more}, which is later than ${rollout.spec.version}: resume to downgrade it, or take it out of the Fleet first`;
+  const message = `${key} has ${version}${more}, which is later than ${rollout.spec.version}: resume to downgrade it, or take it out of the Fleet first`;
   return { ...placeOf(first), signal: 'Downgrade', message };
 }
 
@@ -117,7 +125,7 @@ export function ofDeadline(look: Look): Reason {
   const { status, gate, live, schedule, canary } = look;
   const within = `within ${waveDeadlineOf(look)}`;
   const waited = status.waiting?.message ?? 'nothing was measured';
-  if (status.step === 'Waiting') return inconclusive(`${within}, ${waited}`);
+  if (status.step === 'Waiting') return beforeWave(look) ?? inconclusive(`${within}, ${waited}`);
   const message = `wave ${schedule.wave} did not complete ${within}`;
   const failing = gate.failing[0] ?? ailingOf(live, schedule)[0];
   if (failing !== undefined) {
@@ -133,6 +141,16 @@ export function ofDeadline(look: Look): Reason {
     };
   if (status.lastFailed !== undefined) return { ...status.lastFailed, message };
   return canary === undefined ? { message: `${message}: ${waited}` } : inconclusive(`${within}, ${waited}`);
+}
+
+/** @returns undefined if no member has failed while the wave was waiting */
+function beforeWave(look: Look): Reason | undefined {
+  const { status, gate, schedule } = look;
+  const failing = gate.failing.find(({ verdict }) => verdict.is === 'failing' || verdict.lacks !== 'traffic');
+  const breach = failing ? breachOf(failing) : status.waiting?.for === 'Soak' ? status.lastFailed : undefined;
+  const message = `the gate did not hold within ${waveDeadlineOf(look)} while wave ${schedule.wave} was waiting`;
+  const outage = failing?.verdict.is === 'unmeasured' ? look.situation.unanswered : undefined;
+  return breach && { ...breach, message: outage === undefined ? message : `${message}: ${outage}` };
 }
 
 /** The gate could not judge the wave. */

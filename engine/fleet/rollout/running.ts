@@ -1,4 +1,4 @@
-// One tick of a Fleet's rollout that is running or paused (docs/guides/fleet.md, "How a wave proceeds").
+// One tick of a Fleet's rollout that is running or paused (docs/reference/fleet-gate.md, "How a wave proceeds").
 // It changes only the records of the rollout. A later tick writes the members that these records schedule.
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { omit } from '../../objects/value.ts';
@@ -7,7 +7,7 @@ import type { Verdicts } from '../evidence/gate.ts';
 import { isStarting, type Look, lookAt } from './look.ts';
 import { paused, reasonToPause } from './pause.ts';
 import type { Situation, Write } from '../state/situation.ts';
-import { scheduleBroken } from '../evidence/schedule.ts';
+import { scheduleBack } from '../evidence/outOfTurn.ts';
 import { isRetry, isUnreached } from '../state/write.ts';
 import { closedWindow } from '../state/holds.ts';
 import { endAdopted, expedite, STEPS } from './steps.ts';
@@ -16,6 +16,8 @@ import type { Update } from '../members/updates.ts';
 import { mayStoreLater, writesFor } from './storing.ts';
 import { statusAfter } from './summary.ts';
 import { withEndOfWait } from './endOfWait.ts';
+import { earlyStep } from './early.ts';
+import { idleWaveOf } from './wait.ts';
 
 interface Continued {
   writes: Write[];
@@ -77,13 +79,14 @@ function takeStep(look: Look): Step {
 function nextStep(look: Look): Step {
   const { status, rollout, gate, hold, schedule } = look;
   const reason = reasonToPause(look);
-  if (reason !== undefined) return { status: paused(look, reason) };
+  if (reason !== undefined) return { status: { ...paused(look, reason), ...idleWaveOf(look, reason) } };
+  const early = earlyStep(look);
+  if (early !== undefined) return early;
   if (status.mode === 'Expedited') return expedite(look);
   const step = STEPS[status.step ?? 'Waiting'](look);
-  // On the way back to a completed version, broken members do not wait for their wave.
   const isOnItsWayBack =
     rollout.spec.completedBefore && step.status.state === undefined && hold === undefined;
-  return isOnItsWayBack ? { ...step, updates: scheduleBroken(step.updates ?? gate.updates, schedule) } : step;
+  return isOnItsWayBack ? { ...step, updates: scheduleBack(step.updates ?? gate.updates, schedule) } : step;
 }
 
 /**
@@ -100,7 +103,18 @@ function cancelUnsent(updates: readonly Update[], rollout: FleetRollout): Update
         ...update,
         record: { ...record, state: 'Failed', attempt: (record.attempt ?? 1) - 1 },
       };
-    const waiting = omit(record, 'attempt', 'clock', 'exempt', 'baseline', 'failedBefore', 'mustRecover');
+    const waiting = omit(
+      record,
+      'attempt',
+      'clock',
+      'exempt',
+      'baseline',
+      'idle',
+      'busy',
+      'wasFailing',
+      'failedBefore',
+      'mustRecover',
+    );
     const mustRecover = rollout.spec.completedBefore && isRetry(member, rollout);
     return { ...update, record: { ...waiting, state: 'Waiting', ...(mustRecover && { mustRecover }) } };
   });

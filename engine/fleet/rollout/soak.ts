@@ -3,12 +3,14 @@ import { count } from '../../../api/text.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { areTooManyUnreachable, tooManyAway } from '../evidence/budget.ts';
 import { candidatesOf, doubtAbout, firstUnwitnessed, uidsOf, witnessesOf } from '../evidence/canary.ts';
-import { isFinished } from '../evidence/gate.ts';
+import { type Failing, isFinished } from '../evidence/gate.ts';
 import { sinceMs } from '../members/clock.ts';
 import { whyLate } from './late.ts';
-import type { Look } from './look.ts';
+import { type Look, soakMsOf, soakOf } from './look.ts';
 import { breachOf, inconclusive, isPastDeadline, ofDeadline, paused, waveDeadlineOf } from './pause.ts';
-import { isCandidate, scheduleSick } from '../evidence/schedule.ts';
+import { isCandidate } from '../evidence/schedule.ts';
+import { scheduleSick } from '../evidence/outOfTurn.ts';
+import { lostTraffic } from '../evidence/traffic.ts';
 import { isDue, type LiveUpdate } from '../members/updates.ts';
 import { MAX_ANSWER_AGE_MS } from '../state/situation.ts';
 import { completeWave, type Step, waitingFor } from './wave.ts';
@@ -50,14 +52,17 @@ function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Step
   const { live, schedule, situation, rollout } = look;
   const { wave } = schedule;
   const members = witnesses ?? live.filter((update) => update.wave === wave);
+  // Until its new pods have started, a member neither fails nor proves anything.
+  if (members.length > 0 && members.every(({ member }) => member.isScaling === true)) return { status: {} };
   const checked = situation.gating.signals.filter(({ onBreach }) => onBreach !== 'Observe');
   const busy = members.find(({ member }) => checked.every(({ name }) => !member.idle.has(name)));
   const isExcused =
     rollout.spec.completedBefore || (witnesses === undefined && look.status.idleWave === wave);
-  if (members.length > 0 && busy === undefined && !isExcused) {
-    const reason = inconclusive(`no member of wave ${wave} has enough traffic`);
-    return { status: { ...paused(look, reason), idleWave: wave } };
-  }
+  const isIdle = members.length > 0 && busy === undefined && !isExcused;
+  const lost =
+    rollout.spec.completedBefore || look.status.idleWave === wave ? undefined : lostTraffic(live, wave);
+  const why = isIdle ? `no member of wave ${wave} has enough traffic` : lost;
+  if (why !== undefined) return { status: { ...paused(look, inconclusive(why)), idleWave: wave } };
   return completeWave(look, witnesses && busy && { wave, provenBy: busy.member.key });
 }
 
@@ -120,12 +125,15 @@ export function gateFails(look: Look): Step {
     isBlip && isPastDeadline(look) ? withNewDeadline(look) : look,
     `${count(failing.length, 'updated member')} must pass the gate again${who}`,
   );
-  const breach = first && breachOf(first);
-  const isKnown =
-    look.status.waiting?.for === 'Gate' &&
-    known?.member === breach?.member &&
-    known?.signal === breach?.signal;
-  return { status: { ...step.status, lastFailed: isKnown ? known : breach } };
+  return { status: { ...step.status, lastFailed: first && lastFailedBy(first, look) } };
+}
+
+/** It keeps the first value of a failure that goes on, since each other value would be a write. */
+export function lastFailedBy(failing: Failing, { status, clock }: Look): ReturnType<typeof breachOf> {
+  const [known, breach] = [status.lastFailed, breachOf(failing)];
+  const goesOn =
+    clock.healthyFrom === undefined && known?.member === breach.member && known.signal === breach.signal;
+  return goesOn ? known : breach;
 }
 
 /** A soak may outlast the deadline of its wave, but after the deadline it does not start again. */
@@ -154,12 +162,4 @@ function startSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): St
       ...waitingFor(look, 'Soak', `the gate must hold for ${soakOf(look)} in wave ${schedule.wave}${again}`),
     },
   };
-}
-
-function soakOf({ rollout, schedule }: Look): string {
-  return rollout.spec.waves[schedule.wave]?.soak ?? '0s';
-}
-
-export function soakMsOf(look: Look): number {
-  return parseDuration(soakOf(look)) ?? 0;
 }

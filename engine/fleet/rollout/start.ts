@@ -11,13 +11,13 @@ import { stoppedBefore } from '../state/checkpoint.ts';
 import { statusWrites } from '../state/news.ts';
 import { isActive, type Situation, type Write } from '../state/situation.ts';
 import { isCarried, partsOf, updatesOf } from '../members/updates.ts';
-import { type Account, type PlannedWave, planWaves } from '../members/waves.ts';
-import { firstCanary } from '../evidence/canary.ts';
+import { type Account, type FormerCanary, type PlannedWave, planWaves } from '../members/waves.ts';
+import { canaryOf, firstCanary } from '../evidence/canary.ts';
 import { carriedBy, inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
 import { lastRecorded, partsWith, recorderOf, ownRecord } from '../state/records.ts';
 import { PAUSED_BY } from '../../../api/storedPhrases.ts';
 
-type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members'>;
+type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members' | 'waves'>;
 
 /**
  * Records the rollout of the wanted version: the FleetRollout, its FleetWaves, and then its state, without which nothing is updated. If
@@ -35,7 +35,7 @@ export function recordRollout(situation: Situation): Write[] | undefined {
     return [{ do: 'writeStatus', object }];
   }
   const joining = isJoining(situation);
-  const all = planWaves(fleet.spec, members, firstIn(situation));
+  const all = planWaves(fleet.spec, members, firstIn(situation), formerCanary(situation));
   const waves = joining ? wavesOfLatecomers(all, situation) : all;
   if (recorded === undefined) {
     const spec: FleetRollout['spec'] = defined({
@@ -50,7 +50,8 @@ export function recordRollout(situation: Situation): Write[] | undefined {
     return [{ do: 'create', object: ownRecord(fleet, 'FleetRollout', name, spec) }];
   }
   const parts = partsOf(recorded, situation.waves);
-  const recordOf = recorderOf(situation);
+  // The resume of a restored pause is no decision about a downgrade.
+  const recordOf = recorderOf(situation, stopOf(fleet).reason === 'Paused' ? 2 : 1);
   const carried = Map.groupBy(joining ? carriedBy(situation) : [], ({ wave }) =>
     Math.min(wave, waves.length - 1),
   );
@@ -72,12 +73,39 @@ export function recordRollout(situation: Situation): Write[] | undefined {
 }
 
 /** The waves of the next rollout. It replaces one that is still active. */
-export function planNext({ fleet, rollouts, members }: Planning): PlannedWave[] {
+export function planNext({ fleet, rollouts, members, waves }: Planning): PlannedWave[] {
   const former = rollouts.map((rollout): FleetRollout => {
     const { status } = rollout;
     return isActive(rollout) ? { ...rollout, status: { ...status, state: 'Superseded' } } : rollout;
   });
-  return planWaves(fleet.spec, members, firstIn({ fleet, rollouts: former, members }));
+  const planning = { fleet, rollouts: former, members, waves };
+  return planWaves(fleet.spec, members, firstIn(planning), formerCanary(planning));
+}
+
+/** The canary of the last new version, unless a rollout has completed since. A set chooses its canary itself. */
+function formerCanary({ fleet, rollouts, members, waves }: Planning): FormerCanary | undefined {
+  const last = rollouts.findLast(
+    ({ spec, status }) =>
+      status?.state !== undefined && (!spec.completedBefore || status.state === 'Completed'),
+  );
+  const { version = '', completedVersions = [] } = fleet.status ?? {};
+  const isBack = completedVersions.includes(version) && last?.spec.version !== version;
+  if (
+    last === undefined ||
+    last.status?.state === 'Completed' ||
+    isBack ||
+    fleet.spec.members.releaseSet !== undefined
+  )
+    return undefined;
+  const wave = last.spec.waves[canaryOf(last).wave];
+  const its = new Set(
+    updatesOf(last, waves, []).flatMap((one) => (one.wave === wave?.number ? one.record.account : [])),
+  );
+  // A member that is left out proves nothing, so the next wave would become the canary, whatever its size.
+  const accounts = new Set(
+    members.flatMap(({ account, skippedBy }) => (its.has(account) && skippedBy === undefined ? account : [])),
+  );
+  return wave && { ...wave, accounts };
 }
 
 /**
@@ -102,8 +130,8 @@ function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => 
 }
 
 function countsOf(waves: readonly PlannedWave[]): FleetRollout['spec']['waves'] {
-  return waves.map(({ number, name, soak, approval, accounts }) => ({
-    ...{ number, name, soak, ...(approval && { approval }) },
+  return waves.map(({ number, name, soak, approval, percent, accounts }) => ({
+    ...{ number, name, soak, ...defined({ approval, percent }) },
     accounts: accounts.length,
     members: accounts.reduce((sum, { members }) => sum + members.length, 0),
   }));
@@ -118,7 +146,7 @@ function isPlanned({ metadata, spec }: FleetWave, planned: readonly FleetWave[])
   // What a member keeps, and whether it is still behind, depends on what it runs, which changes all the time.
   const stable = (records: readonly FleetWaveMember[] = []): object[] =>
     records.flatMap((record) =>
-      isCarried(record) ? [] : { ...record, kept: undefined, mustRecover: undefined },
+      isCarried(record) ? [] : { ...record, kept: undefined, early: undefined, mustRecover: undefined },
     );
   return isDeepStrictEqual(stable(wanted?.spec.members), stable(spec.members));
 }
@@ -164,12 +192,17 @@ function started(
   return withReady(rollout, asStopped(fleet, status), now);
 }
 
+function stopOf(fleet: Fleet): { reason?: string; message?: string } {
+  const before = stoppedBefore(fleet);
+  return before
+    ? { ...before, reason: before.state }
+    : (conditionOf(fleet.status?.conditions, 'Converged') ?? {});
+}
+
 /** The record of a rollout may be lost, as after a restore. What has stopped it still holds: a new rollout would have reset the condition. */
 function asStopped(fleet: Fleet, status: FleetRolloutStatus): FleetRolloutStatus {
   const before = stoppedBefore(fleet);
-  const { reason, message = '' } = before
-    ? { ...before, reason: before.state }
-    : (conditionOf(fleet.status?.conditions, 'Converged') ?? {});
+  const { reason, message = '' } = stopOf(fleet);
   const { step: _, ...ended } = status;
   const { startedAt: at = '' } = status;
   if (status.state !== 'Running') return status;

@@ -4,9 +4,8 @@ import { withReferences } from '../evidence/baseline.ts';
 import { areTooManyUnreachable, tooManyAway } from '../evidence/budget.ts';
 import { canaryOf, doubtAbout, isProven } from '../evidence/canary.ts';
 import { isFinished } from '../evidence/gate.ts';
-import type { Hold } from '../members/hold.ts';
 import { whyLate } from './late.ts';
-import type { Look } from './look.ts';
+import { isWatched, type Look } from './look.ts';
 import { isWell, lacks, runs } from '../members/member.ts';
 import {
   ailingOf,
@@ -18,7 +17,8 @@ import {
 } from '../evidence/schedule.ts';
 import { gateFails, noCanary, soak } from './soak.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
-import { completeWave, endRollout, type Step, waitingFor } from './wave.ts';
+import { completeWave, endRollout, held, isLeftBehind, type Step, waitingFor } from './wave.ts';
+import { awaitGate, troubleOf } from './wait.ts';
 
 /** How the current wave continues. */
 export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) => Step>> = {
@@ -28,15 +28,19 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
     const due = look.live.filter(
       (update) => isCandidate(update, schedule) && isDue(update.record, schedule.attempt),
     );
-    if (members + due.length === 0 || isBeforeCanary(look)) return emptyWave(look);
+    if (isBeforeCanary(look)) return emptyWave(look);
+    if (members + due.length === 0)
+      return (isProven(look.rollout) ? awaitGate(look, undefined) : undefined) ?? emptyWave(look);
     if (isIdle(due, look)) return asFound(look, due, completeWave);
-    if (hold !== undefined) return held(look, hold);
+    const waits = awaitGate(look, hold);
+    if (waits !== undefined) return waits;
     if (situation.unanswered !== undefined)
       return { status: waitingFor(look, 'Measurement', situation.unanswered) };
     // They have gone away since their wave, which would have stayed open.
     if (areTooManyUnreachable(look.behind) && !look.rollout.spec.completedBefore)
       return { status: waitingFor(look, 'Measurement', tooManyAway(look.behind)) };
-    if (isEnough) return { status: { step: 'Updating', waiting: undefined } };
+    const clock = { now: look.clock.now, deadlineFrom: look.clock.now };
+    if (isEnough) return { status: { step: 'Updating', waiting: undefined, clock, healthySince: undefined } };
     const who = `${unmeasured.length} of ${count(members, 'member')} in wave ${schedule.wave}`;
     const message = `the health of ${who} is not known, such as ${unmeasured[0]?.member.key ?? ''}`;
     return { status: waitingFor(look, 'Measurement', message) };
@@ -45,14 +49,17 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
   Updating: (look) => {
     const { gate, live, rollout, schedule, hold, situation } = look;
     if (isBeforeCanary(look)) return completeWave(look);
-    if (!gate.isPassed) return gateFails(look);
     const open = live.filter(
       (update) =>
         isCandidate(update, schedule) && !isFinished(update, rollout) && !isLeftBehind(update, look),
     );
+    const isHeld = hold !== undefined && open.some(({ record }) => isDue(record, schedule.attempt));
+    // After a failure, the rest of the wave waits like one that has not begun.
+    const fails = isHeld && isWatched(look) && troubleOf(look)?.failing !== undefined;
+    if (fails) return awaitGate(look, hold) ?? held(look, hold);
+    if (!gate.isPassed) return gateFails(look);
     if (open.length === 0) return { status: { step: 'Soaking', ...soak(look).status } };
-    if (hold !== undefined && open.some(({ record }) => isDue(record, schedule.attempt)))
-      return held(look, hold);
+    if (isHeld) return held(look, hold);
     const known = withReferences(gate.updates, schedule.spec, schedule.gating);
     const updates = situation.unanswered === undefined ? scheduleNext(known, schedule) : known;
     const who = `${count(open.length, 'member')} of wave ${schedule.wave} must run the version and pass the gate`;
@@ -154,17 +161,6 @@ function firstOf(open: readonly LiveUpdate[], look: Look): string {
   return first === undefined ? 'they are being checked' : `${first.member.key} ${whyLate(first, look)}`;
 }
 
-/** The deadline begins again when the hold ends. */
-function held(look: Look, { for: what, message, until }: Hold): Step {
-  const { waiting } = waitingFor(look, what, message);
-  return {
-    status: {
-      clock: { now: look.clock.now },
-      waiting: { ...waiting, ...(until !== undefined && { until }) },
-    },
-  };
-}
-
 /** The members of such a wave were left out or gone when the canary was chosen. If they return, they wait for its proof. */
 function isBeforeCanary({ rollout, schedule }: Look): boolean {
   return !isProven(rollout) && schedule.wave < canaryOf(rollout).wave;
@@ -177,10 +173,4 @@ function emptyWave(look: Look): Step {
   const hasOwn =
     schedule.wave === 0 && gate.updates.some(({ wave, member }) => wave === 0 && member !== undefined);
   return canary !== undefined || (hasOwn && !isBeforeCanary(look)) ? noCanary(look) : completeWave(look);
-}
-
-/** True if the rollout does not wait for the member. */
-function isLeftBehind({ record }: Update, { behind, schedule }: Look): boolean {
-  if (isDue(record, schedule.attempt)) return false;
-  return record.state === 'Failed' || (record.state === 'Unreachable' && !areTooManyUnreachable(behind));
 }

@@ -1,9 +1,11 @@
 import type { FleetRolloutStatus, WAITS } from '../../../api/fleet/rollout.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { type Canary, isProven } from '../evidence/canary.ts';
-import type { Look, StatusChange } from './look.ts';
+import { isWatched, type Look, type StatusChange } from './look.ts';
 import { lacks } from '../members/member.ts';
-import type { Update } from '../members/updates.ts';
+import { isDue, type Update } from '../members/updates.ts';
+import { areTooManyUnreachable } from '../evidence/budget.ts';
+import type { Hold } from '../members/hold.ts';
 
 /** What a tick changes in a rollout. */
 export interface Step {
@@ -26,8 +28,10 @@ export function completeWave(look: Look, proof?: Canary): Step {
       ...(status.mode === 'CanaryFirst' &&
         (proof !== undefined || isProven(rollout)) && { mode: 'Expedited' }),
       waveStartedAt: timestamp(situation.now),
-      ...{ healthySince: undefined, waiting: undefined, lastFailed: undefined },
-      clock: { now: clock.now, deadlineFrom: clock.now },
+      ...{ waiting: undefined, lastFailed: undefined },
+      ...(isWatched(look)
+        ? { clock: { ...clock, deadlineFrom: clock.now } }
+        : { clock: { now: clock.now, deadlineFrom: clock.now }, healthySince: undefined }),
     },
   };
 }
@@ -47,6 +51,23 @@ export function endRollout({ gate, clock, situation, rollout: { spec } }: Look):
       clock: { now: clock.now },
     },
   };
+}
+
+/** The deadline begins again when the hold ends. */
+export function held(look: Look, { for: what, message, until }: Hold): Step {
+  const { waiting } = waitingFor(look, what, message);
+  return {
+    status: {
+      clock: { now: look.clock.now },
+      waiting: { ...waiting, ...(until !== undefined && { until }) },
+    },
+  };
+}
+
+/** True if the rollout does not wait for the member. */
+export function isLeftBehind({ record }: Update, { behind, schedule }: Look): boolean {
+  if (isDue(record, schedule.attempt)) return false;
+  return record.state === 'Failed' || (record.state === 'Unreachable' && !areTooManyUnreachable(behind));
 }
 
 /** `since` is kept while the rollout waits for the same. */

@@ -6,7 +6,7 @@ import { requirementOf } from './requires.ts';
 import type { Situation } from './situation.ts';
 import { isDue, isLive } from '../members/updates.ts';
 import { closureAt } from '../../time/windows.ts';
-import { wantedWaveOf } from '../members/waves.ts';
+import { isGuardedBy, wantedWaveOf } from '../members/waves.ts';
 
 /** What keeps the members of a wave from being scheduled. */
 export function holdOf(situation: Situation, rollout: FleetRollout, wave: number): Hold | undefined {
@@ -35,8 +35,8 @@ export function firstUnapproved(situation: Situation, rollout: FleetRollout): nu
   const first = unapprovedWaves(situation, rollout).find((wave) =>
     situation.updates.some(
       (one) =>
-        one.wave === wave &&
         isLive(one) &&
+        isGuardedBy(situation.fleet.spec, rollout, wave, one) &&
         isDue(one.record, status.attempt ?? 1) &&
         !(spec.completedBefore && runs(one.member, spec.version) && one.record.mustRecover !== true),
     ),

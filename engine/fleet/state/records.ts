@@ -10,6 +10,8 @@ import type { Situation } from './situation.ts';
 import { isStillBehind, partName, type Update, updatesOf } from '../members/updates.ts';
 import { isLater } from './versions.ts';
 import { storeKey } from '../../../api/object.ts';
+import { hasLostTraffic } from '../evidence/traffic.ts';
+import { isGuardedBy } from '../members/waves.ts';
 
 // The first record of a member in a rollout, and the FleetWaves that hold the records.
 
@@ -37,16 +39,21 @@ export function recorderOf(
   const { completedVersions = [], version: wanted = '' } = fleet.status ?? {};
   const rollout = lastRecorded(rollouts);
   const before = updatesByKey(rollout, waves);
-  const known = new Set([...completedVersions, ...rollouts.map(({ spec }) => spec.version)]);
+  // A new Fleet takes the version that it finds as completed, but nobody has decided to leave it.
+  const known = new Set(rollout && [...completedVersions, ...rollouts.map(({ spec }) => spec.version)]);
   return (member) => {
     const { namespace, name, uid, account, version } = member;
-    const { record } = before.get(member.key) ?? {};
+    const update = before.get(member.key);
+    const record = update?.record;
     const kept = rollout && keptOf(member, { rollout, record }, completedVersions);
+    const early =
+      kept && update && kept.exempt === undefined && member.inSet === undefined
+        ? earlyOf(member, update, rollout, fleet)
+        : undefined;
     const isStranger = record === undefined || (record.state === 'Waiting' && record.laterIn !== undefined);
     // The names of a set's revisions have no order.
     const isDowngrade =
       member.inSet === undefined &&
-      rollout !== undefined &&
       isStranger &&
       version !== undefined &&
       !known.has(version) &&
@@ -58,10 +65,29 @@ export function recorderOf(
     return {
       ...{ namespace, name, uid, account, ...(version !== undefined && { from: version }), state: 'Waiting' },
       ...(kept && { kept }),
+      ...(early && { early }),
       ...(isRetry && { mustRecover: true }),
       ...(isDowngrade && { laterIn: attempt }),
     };
   };
+}
+
+/** What a member with an abandoned version needs in order to come right after the canary. */
+function earlyOf(
+  member: Member,
+  update: Update,
+  rollout: FleetRollout,
+  fleet: Fleet,
+): FleetWaveMember['early'] {
+  const [{ wave, record }, { spec, status = {} }] = [update, rollout];
+  if (record.state === 'Waiting' || spec.completedBefore) return record.early;
+  const hasFailed =
+    record.state === 'Failed' ||
+    (record.failedIn ?? record.lapse) !== undefined ||
+    (status.idleWave !== undefined && hasLostTraffic(record, member));
+  const guards = (number: number): boolean => isGuardedBy(fleet.spec, rollout, number, { wave, member });
+  const approval = status.approved?.toSorted((a, b) => b - a).find(guards) ?? record.early?.approval;
+  return { ...(approval !== undefined && { approval }), ...(hasFailed && { hasFailed }) };
 }
 
 /** @param first number of the first new part */

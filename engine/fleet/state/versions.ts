@@ -10,14 +10,15 @@ import { isProven } from '../evidence/canary.ts';
  */
 export function versionFor(
   situation: Pick<Situation, 'fleet' | 'rollouts' | 'updates' | 'updateOf'>,
-  { uid, account }: Pick<Member, 'uid' | 'account'>,
+  { uid, account, hasOwnVersion }: Pick<Member, 'uid' | 'account' | 'hasOwnVersion'>,
 ): string | undefined {
+  const update = situation.updateOf.get(uid);
+  if (update === undefined && hasOwnVersion) return undefined;
   const rollout = currentRollout(situation);
   if (rollout === undefined) {
     const { version, members } = situation.fleet.status ?? {};
     return members?.total === 0 && !isBeingRestored(situation.fleet) ? version : undefined;
   }
-  const update = situation.updateOf.get(uid);
   if (update === undefined) return ofNewMember(situation, rollout, account);
   return update.record.state === 'Waiting' ? update.record.from : rollout.spec.version;
 }

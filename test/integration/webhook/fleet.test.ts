@@ -235,7 +235,15 @@ test('a custom resource starts with the version of its Fleet, and keeps it when 
   expect(await specOf('GET', `${instances}/a`)).toEqual({ version: '1.1.0' });
   const next = { spec: { version: '1.2.0' } };
   expect(await specOf('PATCH', `${instances}/a?fieldManager=convoy-fleet`, next)).toEqual(next.spec);
+  const again = await admission.apply({ ...instance, spec: { version: '9.9.9' } }, ['--server-side']);
+  expect([again.code, await specOf('GET', `${instances}/a`)], again.stderr).toEqual([0, next.spec]);
   const held = { metadata: { annotations: { [FLEET_HOLD]: 'INC-1' } }, spec: { version: '1.0.0' } };
+  for (const marks of [held.metadata, { labels: { app: APP, 'velero.io/restore-name': 'nightly' } }]) {
+    const created = { ...instance, metadata: { ...instance.metadata, name: 'b', ...marks }, spec: held.spec };
+    expect(await specOf('POST', `${instances}?dryRun=All`, created), 'it brings its version').toEqual(
+      held.spec,
+    );
+  }
   expect(await specOf('PATCH', `${instances}/a`, held), 'it is taken back by hand').toEqual(held.spec);
 
   await admission.api.must('DELETE', path('fleets'));

@@ -1,0 +1,125 @@
+// A wave begins only if the gate has held for the last soak (docs/reference/fleet-pacing.md, "The gate during a wait").
+import { count } from '../../../api/text.ts';
+import { timestamp } from '../../status/conditions.ts';
+import { type Failing, isFinished } from '../evidence/gate.ts';
+import { lostTraffic } from '../evidence/traffic.ts';
+import { type Clock, sinceMs } from '../members/clock.ts';
+import type { Hold } from '../members/hold.ts';
+import { isLive, type LiveUpdate } from '../members/updates.ts';
+import { whyLate } from './late.ts';
+import { isWatched, type Look, soakingWave, soakMsOf, soakOf, type StatusChange } from './look.ts';
+import { lastFailedBy } from './soak.ts';
+import { held, isLeftBehind, type Step, waitingFor } from './wave.ts';
+
+/** Why the gate does not hold. Only a failure counts toward the deadline while something else holds the wave. */
+interface Trouble {
+  for: 'Gate' | 'Update';
+  message: string;
+  failing?: Failing;
+}
+
+const HOLDS: ReadonlySet<string | undefined> = new Set<Hold['for']>([
+  'Requirement',
+  'Approval',
+  'Window',
+  'Pods',
+]);
+
+/**
+ * One tick of a wave that has not begun, or that was held in its middle.
+ * @returns undefined if the gate has held for long enough, and nothing else holds the wave
+ */
+export function awaitGate(look: Look, hold: Hold | undefined): Step | undefined {
+  const { clock, status, situation, gate } = look;
+  const isGated = isWatched(look) && gate.updates.some(({ record }) => record.state !== 'Waiting');
+  if (!isGated) return hold && held(look, hold);
+  const trouble = troubleOf(look);
+  const healthyFrom = trouble === undefined ? (clock.healthyFrom ?? clock.now) : undefined;
+  if (hold === undefined && healthyFrom !== undefined && sinceMs(clock, healthyFrom) >= soakMsOf(look))
+    return undefined;
+  const deadlineFrom = deadlineOf(look, hold, trouble);
+  const next: Clock = {
+    now: clock.now,
+    ...(healthyFrom !== undefined && { healthyFrom }),
+    ...(deadlineFrom !== undefined && { deadlineFrom }),
+  };
+  const { for: what, message } = trouble ?? { for: 'Soak' as const, message: soakText(look) };
+  return {
+    status: {
+      ...(hold === undefined ? waitingFor(look, what, message) : held(look, hold).status),
+      step: 'Waiting',
+      clock: next,
+      healthySince: trouble === undefined ? (status.healthySince ?? timestamp(situation.now)) : undefined,
+      ...(trouble?.failing?.update.record.passed === true && {
+        lastFailed: lastFailedBy(trouble.failing, look),
+      }),
+    },
+  };
+}
+
+/** During a hold, the deadline runs only while the gate fails. It begins when the hold ends, and when the members that came first have passed. */
+function deadlineOf(
+  { clock, status }: Look,
+  hold: Hold | undefined,
+  trouble: Trouble | undefined,
+): number | undefined {
+  const { now, deadlineFrom = now } = clock;
+  const before = status.waiting?.for;
+  if (hold !== undefined) return trouble?.failing === undefined ? undefined : deadlineFrom;
+  return HOLDS.has(before) || (before === 'Update' && trouble === undefined) ? now : deadlineFrom;
+}
+
+export function troubleOf(look: Look): Trouble | undefined {
+  const { gate, live, rollout, status } = look;
+  const [silent = [], failing = []] = [true, false].map((isSo) =>
+    gate.failing.filter((one) => isSilent(one) === isSo),
+  );
+  // A member that has just been updated may not have reported yet.
+  const counted = failing.filter(
+    ({ update, verdict }) => verdict.is === 'failing' || isFinished(update, rollout),
+  );
+  const first = counted.find(({ update }) => isFinished(update, rollout)) ?? counted[0];
+  const isAlone = gate.verdicts.passing === 0;
+  const open = gate.updates.filter(isLive).filter((update) => isOpen(update, look));
+  if (first !== undefined && (counted.length > gate.maxFailing || isAlone)) {
+    const what = open.length > 0 ? 'Update' : 'Gate';
+    return { for: what, message: mustPass(counted.length, first.update, look), failing: first };
+  }
+  if (open[0] !== undefined) return { for: 'Update', message: mustPass(open.length, open[0], look) };
+  if (silent[0] !== undefined && (!gate.isPassed || isAlone))
+    return { for: 'Gate', message: mustPass(silent.length, silent[0].update, look) };
+  const wave = soakingWave(look);
+  const lost = status.idleWave === wave ? undefined : lostTraffic(live, wave);
+  return lost === undefined ? undefined : { for: 'Gate', message: lost };
+}
+
+function isSilent({ verdict }: Failing): boolean {
+  return verdict.is === 'unmeasured' && verdict.lacks === 'traffic';
+}
+
+/** It was updated out of turn, or is tried again, and has not passed yet. */
+function isOpen(update: LiveUpdate, look: Look): boolean {
+  const { record, member } = update;
+  const isUpdated = record.state !== 'Waiting' && record.attempt !== undefined && record.exempt === undefined;
+  return isUpdated && member.isReachable && !isFinished(update, look.rollout) && !isLeftBehind(update, look);
+}
+
+function mustPass(members: number, first: LiveUpdate, look: Look): string {
+  const who = `${count(members, 'updated member')} must pass the gate before wave ${look.schedule.wave}`;
+  return `${who}: ${first.member.key} ${whyLate(first, look)}`;
+}
+
+function soakText(look: Look): string {
+  const { lastFailed } = look.status;
+  const again =
+    lastFailed === undefined ? '' : `; it has started over for ${lastFailed.signal} of ${lastFailed.member}`;
+  return `the gate must hold for ${soakOf(look)} before wave ${look.schedule.wave}${again}`;
+}
+
+/** A resume passes the lack of traffic for which a wave could not begin. */
+export function idleWaveOf(look: Look, { signal }: { signal?: string }): StatusChange {
+  const wave = soakingWave(look);
+  const isSo =
+    look.status.step === 'Waiting' && signal === 'Inconclusive' && lostTraffic(look.live, wave) !== undefined;
+  return isSo ? { idleWave: wave } : {};
+}
