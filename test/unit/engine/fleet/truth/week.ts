@@ -90,7 +90,7 @@ class Week {
 
   #measure(one: Instance): number | 'idle' {
     const { nowMs } = this.#estate;
-    const [{ version = one.version } = {}] = one.pods;
+    const { version } = one.pods[0] ?? one;
     if (one.name === this.#sleeper && version !== FIRST) this.#sleeper = undefined;
     const isSilenced = this.#faults.get(version) === 'silence' && !one.name.endsWith('-0');
     if (one.name === this.#sleeper || isSilenced) return 'idle';
