@@ -42,7 +42,7 @@ const member = object('One member.', {
   wasFailing: levels('The values from Prometheus that failed already when its update began.'),
   early: optional(
     object('It has a version that never completed. If that breaks it, it comes right after the canary.', {
-      approval: optional(integer('The wave whose approval it needed for that version.')),
+      approval: optional(string('The name of the wave whose approval it needed for that version.', 63)),
       hasFailed: optional(boolean('Whether it was seen failing with that version.')),
     }),
   ),

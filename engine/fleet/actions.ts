@@ -19,6 +19,7 @@ import { stopped } from './state/healthyTime.ts';
 import { firstUnapproved, unapprovedWaves } from './state/holds.ts';
 import { closureAt } from '../time/windows.ts';
 import { PAUSED_BY } from '../../api/storedPhrases.ts';
+import { isHold } from './members/hold.ts';
 
 /** What a verb does: the writes of one object, or the result if there is nothing to write. */
 type Effect = { writes: Write[] } | { done: string } | { refused: string };
@@ -92,11 +93,14 @@ function onRollout(
 }
 
 const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
-  Pause: onRollout(({ status = {} }, { spec }, situation) => {
+  Pause: onRollout(({ status = {}, spec: { completedBefore } }, { spec }, situation) => {
     if (status.state === 'Paused') return { refused: 'the rollout is already paused' };
     const at = timestamp(situation.now);
     const message = `${PAUSED_BY} ${spec.actor ?? 'an operator'}: ${spec.reason}`;
+    // Nothing watches the gate in a pause, so a wave that was held in its middle soaks before it goes on.
+    const isHeld = isHold(status.waiting?.for) && status.mode === 'Progressive' && !completedBefore;
     return {
+      ...(isHeld && { step: 'Waiting' }),
       state: 'Paused',
       pause: { by: 'Operator', wave: status.wave ?? 0, message, at },
       waiting: { for: 'Decision', since: at, message },

@@ -136,11 +136,9 @@ spec:
                         type: object
                         properties:
                           approval:
-                            type: integer
-                            description: The wave whose approval it needed for that version.
-                            format: int64
-                            minimum: 0
-                            maximum: 9007199254740991
+                            type: string
+                            description: The name of the wave whose approval it needed for that version.
+                            maxLength: 63
                           hasFailed:
                             type: boolean
                             description: Whether it was seen failing with that version.

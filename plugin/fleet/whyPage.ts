@@ -11,6 +11,7 @@ import { failingText, lateText, nextText, recoveredText } from '../../client/lin
 import { NOT_READY_WITH_IT } from '../../api/storedPhrases.ts';
 import { count } from '../../api/text.ts';
 import { isLater } from '../../engine/fleet/state/versions.ts';
+import { storeKey } from '../../api/object.ts';
 
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
 export function whyPage(state: FleetState & { causes: Causes }, page: Page): string[] {
@@ -161,7 +162,10 @@ function commands(state: FleetState, { spec, status = {} }: FleetRollout, page: 
       ? []
       : command(state, page, label, `set-version ${name} ${version} --expedite`);
   const isDowngrade = status.pause?.signal === 'Downgrade';
-  const back = set(isDowngrade ? 'Keep' : spec.completedBefore ? 'Give up' : 'Go back', currentVersion);
+  const back = set(spec.completedBefore ? 'Give up' : 'Go back', currentVersion);
+  const later = state.members.find((one) => storeKey(one) === status.pause?.member)?.from;
+  const keep =
+    isDowngrade && later !== undefined ? command(state, page, 'Keep', `set-version ${name} ${later}`) : [];
   if (status.state === 'Completed') {
     // The version before may be the bad one that this rollout has left.
     const before = completedVersions.find((one) => one !== spec.version && !isLater(one, spec.version));
@@ -172,7 +176,8 @@ function commands(state: FleetState, { spec, status = {} }: FleetRollout, page: 
   if (status.state !== 'Paused') return [];
   return [
     ...command(state, page, isDowngrade ? 'Downgrade' : 'Try again', `resume ${name}`),
+    ...keep,
     ...(spec.completedBefore ? command(state, page, 'Update all', `expedite ${name}`) : []),
-    ...back,
+    ...(isDowngrade && currentVersion === later ? [] : back),
   ];
 }

@@ -58,10 +58,10 @@ export function scheduleRetries(updates: readonly Update[], schedule: Schedule):
 
 function needsNoApproval({ wave, record: { early } }: Update, { rollout, unapproved }: Schedule): boolean {
   if (wave < unapproved) return true;
-  return (
-    early !== undefined &&
-    (early.approval === undefined || rollout.status?.approved?.includes(early.approval) === true)
-  );
+  if (early?.approval === undefined) return early !== undefined;
+  // A user may have added waves since, which changes their numbers.
+  const named = rollout.spec.waves.filter(({ name }) => name === early.approval);
+  return named.length > 0 && named.every(({ number }) => rollout.status?.approved?.includes(number) === true);
 }
 
 /** Whether the member fails with a version that never completed, and did not before. */

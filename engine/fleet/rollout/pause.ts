@@ -10,6 +10,7 @@ import { problemOf } from '../evidence/observe.ts';
 import { isDue, isLive, type LiveUpdate } from '../members/updates.ts';
 import { storeKey } from '../../../api/object.ts';
 import type { FleetRolloutStatus, FleetRollout } from '../../../api/fleet/rollout.ts';
+import { isProven } from '../evidence/canary.ts';
 
 type Pause = NonNullable<FleetRolloutStatus['pause']>;
 type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
@@ -125,7 +126,8 @@ export function ofDeadline(look: Look): Reason {
   const { status, gate, live, schedule, canary } = look;
   const within = `within ${waveDeadlineOf(look)}`;
   const waited = status.waiting?.message ?? 'nothing was measured';
-  if (status.step === 'Waiting') return beforeWave(look) ?? inconclusive(`${within}, ${waited}`);
+  if (status.step === 'Waiting')
+    return beforeWave(look) ?? inconclusive(lostProof(look) ?? `${within}, ${waited}`);
   const message = `wave ${schedule.wave} did not complete ${within}`;
   const failing = gate.failing[0] ?? ailingOf(live, schedule)[0];
   if (failing !== undefined) {
@@ -141,6 +143,18 @@ export function ofDeadline(look: Look): Reason {
     };
   if (status.lastFailed !== undefined) return { ...status.lastFailed, message };
   return canary === undefined ? { message: `${message}: ${waited}` } : inconclusive(`${within}, ${waited}`);
+}
+
+/** The budgets let a rollout go on without some members, but not if all that is known of the version is a failure. */
+export function lostProof({ gate, rollout, schedule: { attempt } }: Look): string | undefined {
+  if (gate.verdicts.passing > 0 || gate.failing.length > 0 || !isProven(rollout)) return undefined;
+  const failed = gate.updates.find(
+    ({ record }) => record.failedIn === attempt || (record.state === 'Failed' && record.attempt === attempt),
+  );
+  return (
+    failed &&
+    `no updated member passes the gate, and ${storeKey(failed.record)} has failed: go back if the version is the cause, or else resume`
+  );
 }
 
 /** @returns undefined if no member has failed while the wave was waiting */

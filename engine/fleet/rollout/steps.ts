@@ -54,9 +54,10 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
         isCandidate(update, schedule) && !isFinished(update, rollout) && !isLeftBehind(update, look),
     );
     const isHeld = hold !== undefined && open.some(({ record }) => isDue(record, schedule.attempt));
-    // After a failure, the rest of the wave waits like one that has not begun.
-    const fails = isHeld && isWatched(look) && troubleOf(look)?.failing !== undefined;
-    if (fails) return awaitGate(look, hold) ?? held(look, hold);
+    // If the gate stops holding, the rest of the wave waits like one that has not begun.
+    const trouble = isHeld && isWatched(look) ? troubleOf(look) : undefined;
+    if (isHeld && (trouble?.isFailure === true || trouble?.for === 'Gate'))
+      return awaitGate(look, hold) ?? held(look, hold);
     if (!gate.isPassed) return gateFails(look);
     if (open.length === 0) return { status: { step: 'Soaking', ...soak(look).status } };
     if (isHeld) return held(look, hold);

@@ -4,26 +4,21 @@ import { timestamp } from '../../status/conditions.ts';
 import { type Failing, isFinished } from '../evidence/gate.ts';
 import { lostTraffic } from '../evidence/traffic.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
-import type { Hold } from '../members/hold.ts';
+import { type Hold, isHold } from '../members/hold.ts';
 import { isLive, type LiveUpdate } from '../members/updates.ts';
 import { whyLate } from './late.ts';
 import { isWatched, type Look, soakingWave, soakMsOf, soakOf, type StatusChange } from './look.ts';
 import { lastFailedBy } from './soak.ts';
 import { held, isLeftBehind, type Step, waitingFor } from './wave.ts';
+import { lostProof } from './pause.ts';
 
 /** Why the gate does not hold. Only a failure counts toward the deadline while something else holds the wave. */
 interface Trouble {
   for: 'Gate' | 'Update';
   message: string;
+  isFailure?: boolean;
   failing?: Failing;
 }
-
-const HOLDS: ReadonlySet<string | undefined> = new Set<Hold['for']>([
-  'Requirement',
-  'Approval',
-  'Window',
-  'Pods',
-]);
 
 /**
  * One tick of a wave that has not begun, or that was held in its middle.
@@ -35,8 +30,8 @@ export function awaitGate(look: Look, hold: Hold | undefined): Step | undefined 
   if (!isGated) return hold && held(look, hold);
   const trouble = troubleOf(look);
   const healthyFrom = trouble === undefined ? (clock.healthyFrom ?? clock.now) : undefined;
-  if (hold === undefined && healthyFrom !== undefined && sinceMs(clock, healthyFrom) >= soakMsOf(look))
-    return undefined;
+  const hasSoaked = healthyFrom !== undefined && sinceMs(clock, healthyFrom) >= soakMsOf(look);
+  if (hold === undefined && hasSoaked && !areAllScaling(look)) return undefined;
   const deadlineFrom = deadlineOf(look, hold, trouble);
   const next: Clock = {
     now: clock.now,
@@ -48,6 +43,7 @@ export function awaitGate(look: Look, hold: Hold | undefined): Step | undefined 
     status: {
       ...(hold === undefined ? waitingFor(look, what, message) : held(look, hold).status),
       step: 'Waiting',
+      ...(hasTrafficAgain(look) && { idleWave: undefined }),
       clock: next,
       healthySince: trouble === undefined ? (status.healthySince ?? timestamp(situation.now)) : undefined,
       ...(trouble?.failing?.update.record.passed === true && {
@@ -55,6 +51,18 @@ export function awaitGate(look: Look, hold: Hold | undefined): Step | undefined 
       }),
     },
   };
+}
+
+/** Their new pods may be crashing. */
+function areAllScaling({ live }: Look): boolean {
+  const updated = live.filter(({ record, member }) => record.state === 'Converged' && !member.isEmpty);
+  return updated.length > 0 && updated.every(({ member }) => member.isScaling === true);
+}
+
+/** A resume excuses only the lack of traffic that has paused the rollout. */
+function hasTrafficAgain(look: Look): boolean {
+  const { idleWave } = look.status;
+  return idleWave === soakingWave(look) && lostTraffic(look.live, idleWave) === undefined;
 }
 
 /** During a hold, the deadline runs only while the gate fails. It begins when the hold ends, and when the members that came first have passed. */
@@ -65,8 +73,8 @@ function deadlineOf(
 ): number | undefined {
   const { now, deadlineFrom = now } = clock;
   const before = status.waiting?.for;
-  if (hold !== undefined) return trouble?.failing === undefined ? undefined : deadlineFrom;
-  return HOLDS.has(before) || (before === 'Update' && trouble === undefined) ? now : deadlineFrom;
+  if (hold !== undefined) return trouble?.isFailure === true ? deadlineFrom : undefined;
+  return isHold(before) || (before === 'Update' && trouble === undefined) ? now : deadlineFrom;
 }
 
 export function troubleOf(look: Look): Trouble | undefined {
@@ -83,9 +91,16 @@ export function troubleOf(look: Look): Trouble | undefined {
   const open = gate.updates.filter(isLive).filter((update) => isOpen(update, look));
   if (first !== undefined && (counted.length > gate.maxFailing || isAlone)) {
     const what = open.length > 0 ? 'Update' : 'Gate';
-    return { for: what, message: mustPass(counted.length, first.update, look), failing: first };
+    return {
+      for: what,
+      message: mustPass(counted.length, first.update, look),
+      isFailure: true,
+      failing: first,
+    };
   }
   if (open[0] !== undefined) return { for: 'Update', message: mustPass(open.length, open[0], look) };
+  const unproven = lostProof(look);
+  if (unproven !== undefined) return { for: 'Gate', message: unproven, isFailure: true };
   if (silent[0] !== undefined && (!gate.isPassed || isAlone))
     return { for: 'Gate', message: mustPass(silent.length, silent[0].update, look) };
   const wave = soakingWave(look);

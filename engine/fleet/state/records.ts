@@ -51,12 +51,13 @@ export function recorderOf(
         ? earlyOf(member, update, rollout, fleet)
         : undefined;
     const isStranger = record === undefined || (record.state === 'Waiting' && record.laterIn !== undefined);
+    const isUndecided = (record?.laterIn ?? 0) >= (rollout?.status?.attempt ?? 1);
     // The names of a set's revisions have no order.
     const isDowngrade =
       member.inSet === undefined &&
       isStranger &&
       version !== undefined &&
-      !known.has(version) &&
+      (!known.has(version) || isUndecided) &&
       isLater(version, wanted);
     const isRetry =
       rollout?.spec.version === wanted &&
@@ -86,7 +87,8 @@ function earlyOf(
     (record.failedIn ?? record.lapse) !== undefined ||
     (status.idleWave !== undefined && hasLostTraffic(record, member));
   const guards = (number: number): boolean => isGuardedBy(fleet.spec, rollout, number, { wave, member });
-  const approval = status.approved?.toSorted((a, b) => b - a).find(guards) ?? record.early?.approval;
+  const guard = status.approved?.toSorted((a, b) => b - a).find(guards);
+  const approval = guard === undefined ? record.early?.approval : spec.waves[guard]?.name;
   return { ...(approval !== undefined && { approval }), ...(hasFailed && { hasFailed }) };
 }
 

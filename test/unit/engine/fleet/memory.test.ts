@@ -6,6 +6,8 @@ import { textOf } from '../../../../client/lines/text.ts';
 import { whyPage } from '../../../../plugin/fleet/whyPage.ts';
 import { type Behaviour, HOUR, MINUTE, START, World } from './world.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
+import { Estate, FIRST } from './truth/estate.ts';
+import { KINDS } from './truth/instance.ts';
 
 const query = { server: 'main', query: 'q', join: { a: 'b' }, traffic: { query: 't', atLeast: 1 } };
 const gateWith = (limit: object) => ({ signals: [{ name: 'errors', prometheus: query, ...limit }] });
@@ -92,6 +94,30 @@ describe('During a wait', () => {
     expect(play(BAD, 61)).toBe('Paused');
   });
 
+  test.for(['has failed', 'fails and is suspended'])(
+    'the only canary is no proof within the budgets if it %s',
+    (how) => {
+      const { world, play } = waiting({
+        gate: { ...gateWith({ max: 1 }), maxFailing: 1 },
+        pace: { maxFailed: 1 },
+      });
+      play(how === 'has failed' ? { ...FINE, fails: 'WaveFailed' } : BAD, 5);
+      Object.assign(world.members.get('own-0') ?? {}, { isSuspended: how !== 'has failed' });
+      world.act('Approve');
+      expect([play(FINE, 61), world.updated('1.1.0')]).toEqual(['Paused', ['own-0']]);
+      expect(world.rollout.status?.pause?.message).toContain('own/own-0 has failed');
+    },
+  );
+
+  test('an excuse for missing traffic ends when the traffic returns', () => {
+    const { world, play } = waiting();
+    Object.assign(world.rollout.status ?? {}, { idleWave: 0 });
+    play(FINE, 1);
+    play(IDLE, 1);
+    world.act('Approve');
+    expect(play(IDLE, 5)).toBe('Running 1 Waiting');
+  });
+
   test('a resume tries a failed canary again before the approval', () => {
     const { world, play } = waiting();
     expect(play({ ...FINE, fails: 'WaveFailed' }, 1)).toBe('Paused');
@@ -102,18 +128,23 @@ describe('During a wait', () => {
     expect(play(FINE, 1)).toBe('Running 1 Updating');
   });
 
-  test('a failure in the middle of a wave holds its other members for a soak', () => {
-    const { world, play } = waiting({ pace: { maxConcurrent: 1 } });
-    world.act('Approve');
-    play(FINE, 1);
-    world.edit({ windows: [{ kind: 'Deny', from: '2020-01-01T00:00:00Z', to: '2099-01-01T00:00:00Z' }] });
-    play(FINE, 10);
-    play(BAD, 10);
-    world.edit({ windows: [] });
-    play(FINE, 14);
-    expect(world.updated('1.1.0')).toHaveLength(2);
-    expect(play(FINE, 20)).toBe('Completed');
-  });
+  test.for(['a failure', 'missing traffic', 'a pause'])(
+    '%s in the middle of a wave holds its other members for a soak',
+    (what) => {
+      const { world, play } = waiting({ pace: { maxConcurrent: 1 } });
+      world.act('Approve');
+      play(FINE, 1);
+      world.edit({ windows: [{ kind: 'Deny', from: '2020-01-01T00:00:00Z', to: '2099-01-01T00:00:00Z' }] });
+      play(FINE, 10);
+      if (what === 'a pause') world.act('Pause');
+      play(what === 'missing traffic' ? IDLE : BAD, 10);
+      if (what === 'a pause') world.act('Resume');
+      world.edit({ windows: [] });
+      play(FINE, 14);
+      expect(world.updated('1.1.0')).toHaveLength(2);
+      expect(play(FINE, 20)).toBe('Completed');
+    },
+  );
 });
 
 describe('After a bad version', () => {
@@ -220,12 +251,40 @@ describe('An approval that selects production', () => {
   });
 });
 
+test('No wave begins while the new pods of the only canary have not started, and they fail after 10 minutes', () => {
+  const spec = {
+    version: FIRST,
+    members: KINDS.Workload,
+    ownAccounts: ['own'],
+    canary: { soak: '1m' },
+    waves: APPROVED,
+  };
+  const estate = new Estate(spec, {
+    ...({ kind: 'Workload', strategy: 'Recreate' } as const),
+    symptomOf: ({ readyMs }) => (readyMs === undefined ? undefined : 'crash'),
+  });
+  const canary = estate.addRunning('own-0', FIRST);
+  estate.addRunning('a-0', FIRST);
+  estate.run(MINUTE);
+  estate.edit({ version: '1.1.0' });
+  estate.run(5 * MINUTE);
+  canary.replicas = 4;
+  estate.act('Approve');
+  estate.run(9 * MINUTE);
+  expect([estate.state, estate.rollout.status?.failing]).toEqual(['Running 1 Waiting', undefined]);
+  estate.run(2 * MINUTE);
+  expect(estate.rollout.status?.failing).toMatchObject([{ member: 'fleets/own-0' }]);
+});
+
 test('A new Fleet does not downgrade its members before a resume', () => {
   const world = World.running('2.0.0', { others: 1 });
   world.createFleet({ ...world.fleet.spec, version: '1.0.0' });
   world.run(HOUR);
   expect([world.rollout.status?.pause?.signal, world.updated('1.0.0')]).toEqual(['Downgrade', []]);
   expect(why(world)).toMatch(/Keep +kubectl convoy fleet set-version kura 2.0.0/);
+  world.edit({ version: '1.0.1' });
+  world.run(HOUR);
+  expect(world.rollout.status?.pause?.signal, 'the next commit is no decision').toBe('Downgrade');
   world.act('Resume');
   world.run(2 * HOUR);
   expect(world.state).toBe('Completed');

@@ -199,6 +199,12 @@ class Incident {
     this.#do('go back', () => estate.act('SetVersion', wish));
     estate.run(30_000);
     this.#runOut();
+    // A Fleet that was created again asks before it lowers a version that it has found.
+    if (estate.rollout.status?.pause?.signal === 'Downgrade') {
+      this.#do('downgrade', () => estate.act('Resume'));
+      estate.run(30_000);
+      this.#runOut();
+    }
     const said = JSON.stringify([estate.fleet.status, estate.rollout.status]);
     for (const one of estate.members.filter((member) => !member.runsOnly(FIRST))) {
       const isHeld = one.isLeftOut || one.isHeldBack || one.undone !== undefined;
