@@ -23,7 +23,9 @@ export function reasonToPause(look: Look): Reason | undefined {
   const due = live.filter(({ record }) => isDue(record, schedule.attempt));
   const later = due.filter(({ record }) => record.laterIn === schedule.attempt);
   // A failure does not keep an expedited rollout from reaching the other members.
-  if (isExpedited && hold === undefined && due.length > later.length) return undefined;
+  const mayGo = ({ wave, record }: LiveUpdate): boolean =>
+    wave < schedule.unapproved && record.laterIn !== schedule.attempt;
+  if (isExpedited && hold === undefined && due.some(mayGo)) return undefined;
   const doubt = ofDowngrade(later, look) ?? (isExpedited ? undefined : ofLost(look));
   if (doubt !== undefined) return doubt;
   if (isPastDeadline(look) && !maySoakOn(look)) return ofDeadline(look);
