@@ -3,7 +3,7 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { memberOf } from '../../engine/fleet/members/member.ts';
 import { keeperOf } from '../../engine/fleet/members/membership.ts';
-import { planNext } from '../../engine/fleet/rollout/start.ts';
+import { planNext } from '../../engine/fleet/rollout/order.ts';
 import { missingAccounts, mixedAccounts, type PlannedWave } from '../../engine/fleet/members/waves.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import type { Command } from '../cli/command.ts';

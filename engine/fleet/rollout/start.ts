@@ -4,20 +4,19 @@ import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollou
 import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { defined } from '../../objects/value.ts';
 import { timestamp, conditionOf } from '../../status/conditions.ts';
-import { isWell, type Member, runs } from '../members/member.ts';
+import { isWell, runs } from '../members/member.ts';
 import { nextName, numberOf } from './names.ts';
 import { withReady } from './summary.ts';
 import { stoppedBefore } from '../state/checkpoint.ts';
 import { statusWrites } from '../state/news.ts';
-import { isActive, type Situation, type Write } from '../state/situation.ts';
+import type { Situation, Write } from '../state/situation.ts';
 import { isCarried, partsOf, updatesOf } from '../members/updates.ts';
-import { type Account, type FormerCanary, type PlannedWave, planWaves } from '../members/waves.ts';
-import { canaryOf, firstCanary } from '../evidence/canary.ts';
+import type { PlannedWave } from '../members/waves.ts';
+import { firstCanary } from '../evidence/canary.ts';
 import { carriedBy, inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
 import { lastRecorded, partsWith, recorderOf, ownRecord } from '../state/records.ts';
 import { PAUSED_BY } from '../../../api/storedPhrases.ts';
-
-type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members' | 'waves'>;
+import { planNext } from './order.ts';
 
 /**
  * Records the rollout of the wanted version: the FleetRollout, its FleetWaves, and then its state, without which nothing is updated. If
@@ -35,7 +34,7 @@ export function recordRollout(situation: Situation): Write[] | undefined {
     return [{ do: 'writeStatus', object }];
   }
   const joining = isJoining(situation);
-  const all = planWaves(fleet.spec, members, firstIn(situation), formerCanary(situation));
+  const all = planNext(situation);
   const waves = joining ? wavesOfLatecomers(all, situation) : all;
   if (recorded === undefined) {
     const spec: FleetRollout['spec'] = defined({
@@ -70,63 +69,6 @@ export function recordRollout(situation: Situation): Write[] | undefined {
   if (!isSamePlan) return [...parts, recorded].map((object) => ({ do: 'delete', object }));
   if (missing.length > 0) return missing.map((object) => ({ do: 'create', object }));
   return statusWrites(recorded, started(situation, recorded, joining ? inheritedBy(waves, situation) : {}));
-}
-
-/** The waves of the next rollout. It replaces one that is still active. */
-export function planNext({ fleet, rollouts, members, waves }: Planning): PlannedWave[] {
-  const former = rollouts.map((rollout): FleetRollout => {
-    const { status } = rollout;
-    return isActive(rollout) ? { ...rollout, status: { ...status, state: 'Superseded' } } : rollout;
-  });
-  const planning = { fleet, rollouts: former, members, waves };
-  return planWaves(fleet.spec, members, firstIn(planning), formerCanary(planning));
-}
-
-/** The canary of the last new version, unless a rollout has completed since. A set chooses its canary itself. */
-function formerCanary({ fleet, rollouts, members, waves }: Planning): FormerCanary | undefined {
-  const last = rollouts.findLast(
-    ({ spec, status }) =>
-      status?.state !== undefined && (!spec.completedBefore || status.state === 'Completed'),
-  );
-  const { version = '', completedVersions = [] } = fleet.status ?? {};
-  const isBack = completedVersions.includes(version) && last?.spec.version !== version;
-  if (
-    last === undefined ||
-    last.status?.state === 'Completed' ||
-    isBack ||
-    fleet.spec.members.releaseSet !== undefined
-  )
-    return undefined;
-  const wave = last.spec.waves[canaryOf(last).wave];
-  const its = new Set(
-    updatesOf(last, waves, []).flatMap((one) => (one.wave === wave?.number ? one.record.account : [])),
-  );
-  // A member that is left out proves nothing, so the next wave would become the canary, whatever its size.
-  const accounts = new Set(
-    members.flatMap(({ account, skippedBy }) => (its.has(account) && skippedBy === undefined ? account : [])),
-  );
-  return wave && { ...wave, accounts };
-}
-
-/**
- * If the rollout replaces one that has not completed, accounts that still run the oldest version come first. On the way back to a
- * completed version, those that have left it do.
- */
-function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => boolean {
-  const { version, completedVersions = [] } = fleet.status ?? {};
-  const last = lastRecorded(rollouts);
-  // A set has chosen the changes of its revision for this first wave.
-  const isFirst = ({ inSet }: Member): boolean => inSet?.isFirst === true;
-  if (members.some(isFirst)) return (account) => account.members.some(isFirst);
-  if (version !== undefined && version !== last?.spec.version && completedVersions.includes(version))
-    return (account) => account.members.some((member) => member.version !== version);
-  if (last?.status?.state !== 'Superseded') return () => false;
-  // The plan must be the same once its own rollout exists.
-  const begun = rollouts.flatMap(({ spec, status }) => (status?.state === undefined ? [] : spec.version));
-  const order = [...new Set([...completedVersions.toReversed(), ...begun])];
-  const ageOf = ({ version: its = '' }: Member): number => order.indexOf(its);
-  const oldest = Math.min(...members.map(ageOf));
-  return (account) => account.members.some((member) => ageOf(member) === oldest);
 }
 
 function countsOf(waves: readonly PlannedWave[]): FleetRollout['spec']['waves'] {
