@@ -83,7 +83,7 @@ class Week {
       everywhere: true,
       customers: account !== 'own',
       silence: false,
-      wait: this.#estate.nowMs < this.#failsUntilMs,
+      wait: version === this.#estate.fleet.spec.version && this.#estate.nowMs < this.#failsUntilMs,
     };
     return fault !== undefined && shows[fault] ? this.#symptom : undefined;
   }

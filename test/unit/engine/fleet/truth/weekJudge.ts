@@ -29,6 +29,8 @@ export class WeekJudge {
   #journey: Journey = { version: FIRST, reached: new Map(), broken: new Set(), isApproved: false };
   /** The canary of the version before, unless that has completed. */
   #canary: string | undefined;
+  /** The last write of this moment to an account that is neither the canary nor broken. */
+  #overtaking: string | undefined;
   /** Since when an updated member fails without a break, and when one last did, while the rollout waited. */
   #fault: { sinceMs: number | undefined; lastMs: number } = { sinceMs: undefined, lastMs: -Infinity };
 
@@ -66,7 +68,23 @@ export class WeekJudge {
     return firstMs === undefined ? undefined : first.toSorted().join();
   }
 
+  /** Members that are written at the same moment are in no order. */
+  #judgeOrder(): void {
+    const { reached, broken, isApproved } = this.#journey;
+    const waiting = this.#estate.members.find(
+      ({ account, symptoms }) =>
+        broken.has(account) &&
+        !reached.has(account) &&
+        symptoms.length > 0 &&
+        (isApproved || this.#unguarded.has(account)),
+    );
+    if (this.#overtaking !== undefined)
+      this.expect(waiting === undefined, `broken: ${this.#overtaking} before ${waiting?.name}`);
+    this.#overtaking = undefined;
+  }
+
   #watch(): void {
+    this.#judgeOrder();
     const { members, nowMs, rollouts, state } = this.#estate;
     const { version } = this.#journey;
     const waitsFor = rollouts.at(-1)?.status?.waiting?.for;
@@ -79,7 +97,7 @@ export class WeekJudge {
   }
 
   #judgeWrite(instance: Instance, version: string): void {
-    const { nowMs, members, fleet } = this.#estate;
+    const { nowMs, fleet } = this.#estate;
     const { reached, broken, isApproved } = this.#journey;
     const { account, name } = instance;
     const what = `${name} gets ${version}`;
@@ -91,15 +109,8 @@ export class WeekJudge {
       this.expect(this.#canary.split(',').includes(account), `canary: ${what}, but it was ${this.#canary}`);
     if (!broken.has(account))
       this.expect(nowMs - this.#fault.lastMs >= SOAK_MS, `soak: ${what} right after a failure`);
-    const waiting = members.find(
-      (one) =>
-        broken.has(one.account) &&
-        !reached.has(one.account) &&
-        one.symptoms.length > 0 &&
-        (isApproved || this.#unguarded.has(one.account)),
-    );
     if (!isCanary && !broken.has(account) && !instance.attempt?.startsWith(`${fleet.status?.rollout}/`))
-      this.expect(waiting === undefined, `broken: ${what} before ${waiting?.name}`);
+      this.#overtaking = what;
     const isSelected = fleet.spec.waves?.[this.guarded - 1]?.selector !== undefined;
     if (isSelected && name.endsWith('-prod') && account !== 'own')
       this.expect(isApproved, `approval: ${what} without one`);
