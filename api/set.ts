@@ -153,7 +153,12 @@ const application = object('An application, or the deletion of some of its Relea
   updated: integer('How many of them have that content, or are deleted.'),
   message: optional(string('Why it waits, has failed, or is stopped.', 1024)),
   release: optional(objectName('The Release in which it has failed.')),
-  isHeld: optional(boolean('If true, it stays as it is until it changes, or until a user decides about it.')),
+  isHeld: optional(
+    boolean('If true, it stays as it is until it is fixed, or until a user decides about it.'),
+  ),
+  hasNewer: optional(
+    boolean('The source has changed it since it was held, and that has not ended the hold.'),
+  ),
   lastGood: optional(fleetVersion('The revision to which it can go back.')),
 });
 export type ApplicationRow = Static<typeof application>;

@@ -156,6 +156,12 @@ const status = object('Progress of the rollout; written only by the controller.'
       { maxItems: MAX_FAILING },
     ),
   ),
+  outage: optional(
+    string(
+      'Only in a set: a member whose Cluster does not answer, if the rollout waits for nothing else.',
+      317,
+    ),
+  ),
   lastAction: optional(objectName('The last FleetAction that changed this rollout.')),
   pause: optional(
     object('Why the rollout is paused.', {

@@ -7,12 +7,16 @@ import { compileSet } from '../sets/expand.ts';
 import { ExpansionError } from '../sets/errors.ts';
 import { reviewFleet } from './fleet.ts';
 import { type Review, reviewSchema } from './review.ts';
+import { isMap, omit } from '../objects/value.ts';
 
 const IDLE_CANARY = 'spec.canary has no effect: it';
 const FOR_NEWCOMERS = 'spec.canary only holds back new applications: in a rollout, it';
 
 const NEVER_MET =
   'spec.fleet.requires: each set has versions of its own, so a change would wait for ever: generate all environments in one set, and order them with ownAccounts or waves';
+
+const GUESSED =
+  'spec.application is not set, so Convoy guesses from folders and charts which Releases share a canary and a hold: set it to an expression such as app.name';
 
 /** Checks the expressions of a set, and its Fleet. Its Releases are checked when they are generated. */
 export async function reviewSet(object: KubeObject): Promise<Review> {
@@ -44,6 +48,7 @@ export async function reviewSet(object: KubeObject): Promise<Review> {
     warnings: [
       ...warnings.map(inSet),
       ...bypassing(set),
+      ...(guessesApplications(set) ? [GUESSED] : []),
       ...(set.spec.fleet.requires === undefined ? [] : [NEVER_MET]),
     ],
   };
@@ -66,4 +71,15 @@ function bypassing({ spec: { template } }: ReleaseSet): string[] {
       ? []
       : `spec.template.spec.${field}: a change of what this names reaches all Releases at once, without the waves of spec.fleet`,
   );
+}
+
+/** Whether its Releases can differ in what `applicationOf` goes by. */
+function guessesApplications({ spec: { application, template } }: ReleaseSet): boolean {
+  const { source, content } = template.spec;
+  const kinds = isMap(source) ? Object.values(omit(source, 'inline')) : [source];
+  const places = [
+    ...kinds.flatMap((kind) => (isMap(kind) ? [kind['url'], kind['name']] : [kind])),
+    isMap(content) ? content['path'] : content,
+  ];
+  return application === undefined && places.some((one) => typeof one === 'string' && one.includes('<<'));
 }

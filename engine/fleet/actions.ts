@@ -9,7 +9,7 @@ import type { StatusChange } from './rollout/look.ts';
 import { nextName } from './rollout/names.ts';
 import { statusWrites } from './state/news.ts';
 import { withReady } from './rollout/summary.ts';
-import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
+import { currentRollout, deciderOf, isActive, type Situation, type Write } from './state/situation.ts';
 import { completedVersions } from './members/completed.ts';
 import { declaredVersion, declaresAnother, oldest } from './state/edits.ts';
 import { countsOf } from './summary.ts';
@@ -20,6 +20,7 @@ import { firstUnapproved, unapprovedWaves } from './state/holds.ts';
 import { closureAt } from '../time/windows.ts';
 import { PAUSED_BY } from '../../api/storedPhrases.ts';
 import { isHold } from './members/hold.ts';
+import { isOutage } from './state/outage.ts';
 
 /** What a verb does: the writes of one object, or the result if there is nothing to write. */
 type Effect = { writes: Write[] } | { done: string } | { refused: string };
@@ -94,7 +95,8 @@ function onRollout(
 
 const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
   Pause: onRollout(({ status = {}, spec: { completedBefore } }, { spec }, situation) => {
-    if (status.state === 'Paused') return { refused: 'the rollout is already paused' };
+    if (status.state === 'Paused' && !isOutage(status.pause))
+      return { refused: 'the rollout is already paused' };
     const at = timestamp(situation.now);
     const message = `${PAUSED_BY} ${spec.actor ?? 'an operator'}: ${spec.reason}`;
     // Nothing watches the gate in a pause, so a wave that was held in its middle soaks before it goes on.
@@ -102,6 +104,7 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
     return {
       ...(isHeld && { step: 'Waiting' }),
       state: 'Paused',
+      outage: undefined,
       pause: { by: 'Operator', wave: status.wave ?? 0, message, at },
       waiting: { for: 'Decision', since: at, message },
       healthySince: undefined,
@@ -197,7 +200,7 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
     )
       return { refused: 'another rollout has begun' };
     const change = {
-      ...completedVersions(fleet, last),
+      ...completedVersions(situation, last),
       rollout: nextName(situation),
       conditions: beginning(situation, last.spec.version),
     };
@@ -285,8 +288,8 @@ function needsAgain(situation: Situation, rollout: FleetRollout): boolean {
 function want(situation: Situation, action: FleetAction, version: string): Effect {
   const { fleet } = situation;
   const { mode = FLEET_DEFAULTS.mode } = fleet.spec;
-  const { expedite, skipCanary } = action.spec;
-  const completed = completedVersions(fleet, currentRollout(situation));
+  const { expedite, skipCanary } = deciderOf(situation, version, action)?.spec ?? {};
+  const completed = completedVersions(situation, currentRollout(situation));
   const isKnown =
     (completed.completedVersions ?? fleet.status?.completedVersions)?.includes(version) === true;
   const asked =

@@ -28,7 +28,7 @@ export function summarize(situation: Situation): Write[] {
     members.length === 0 ? [] : missingAccounts(fleet.spec, members).slice(0, MAX_NAMED_MEMBERS);
   const status: FleetStatus = {
     ...(counts === undefined ? fleet.status : before),
-    ...completedVersions(fleet, rollout),
+    ...completedVersions(situation, rollout),
     observedGeneration: generation,
     conditions: withCondition(fleet.status?.conditions ?? [], 'Ready', ready, context),
     ...counts,

@@ -1,11 +1,10 @@
 import type { Release } from '../../api/release.ts';
 import { sameJson } from '../objects/value.ts';
-import { conditionOf } from '../status/conditions.ts';
 import { earlierContent } from './earlierContent.ts';
 import { accountFor, firstWaveOf } from './firstWave.ts';
 import { type Change, isHeld, isSameContent, type Ledger } from './record.ts';
 import { siteOf } from './siblings.ts';
-import { isLeftOut, nameOf, outcomeOf, type Scene } from './situation.ts';
+import { isLeftOut, isOutOfReach, nameOf, outcomeOf, type Scene } from './situation.ts';
 
 // The two ways in which content becomes good without a rollout (docs/reference/sets.md, "New sets and new clusters").
 
@@ -88,11 +87,7 @@ function isInstalled({ live, isStale }: Scene, first: readonly Release[]): boole
   const verdicts = first.flatMap((wanted) => {
     const release = live.get(nameOf(wanted));
     if (release === undefined) return false;
-    if (
-      isLeftOut(release) ||
-      conditionOf(release.status?.conditions, 'Ready')?.reason === 'ClusterUnavailable'
-    )
-      return [];
+    if (isLeftOut(release) || isOutOfReach(release)) return [];
     return isSameContent(release, wanted) && outcomeOf(release) === 'ready' && isStale?.(release) !== true;
   });
   return verdicts.length > 0 && !verdicts.includes(false);

@@ -3,40 +3,129 @@ import type { Release } from '../../api/release.ts';
 import { digestOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
 import { accountFor } from './firstWave.ts';
-import { type Change, deletionOf, digestsOf, isHeld, isSameContent, type Ledger } from './record.ts';
-import { isLeftOut, nameOf, type Scene } from './situation.ts';
+import { affectedIn, editsIn } from './edits.ts';
+import { afterEdits, holdOfEdit, type Tracking, withHold } from './holds.ts';
+import { type Change, deletionOf, digestsOf, isHeld, type Ledger, namesIn } from './record.ts';
+import { nameOf, type Scene } from './situation.ts';
+import { admitNewcomers } from './arrivals.ts';
 
 // Compares what is generated with the record: which changes are new, which go on, and which have left the source.
 
-export function trackChanges(scene: Scene, ledger: Ledger): Ledger {
-  const { latest, live, applications } = scene;
+export function trackChanges(scene: Scene, before: Ledger): Ledger {
+  const { latest, live, applications, now } = scene;
+  const edits = editsIn(scene, before);
+  const ledger = { ...admitNewcomers(scene, before), returning: edits.returning };
+  const tracking = { scene, ledger, edits, isAffected: affectedIn(scene, ledger) };
   const earlierOf = finderIn(ledger.changes.filter(({ kind }) => kind !== 'Deletion'));
-  const isAffected = affectedIn(scene, ledger);
-  const contents = [...applications].flatMap(([name, generated]) => {
-    const change = continued(scene, { name, generated }, earlierOf(name, generated));
-    return generated.some(isAffected) || isRolling(ledger, change) ? change : [];
-  });
+  const known = new Map(ledger.orphans);
+  const orphans = scene.orphans.map((one): [string, number] => [
+    nameOf(one),
+    known.get(nameOf(one)) ?? now.getTime(),
+  ]);
+  const contents = [...applications]
+    .flatMap(([name, generated]) => changesOf(tracking, { name, generated }, earlierOf(name, generated)))
+    .map(withInheritance(tracking, orphans));
   const removed = ledger.removed.filter((name) => live.has(name) && !latest.releases.has(name));
   const deletions = deletionsOf(scene, { ...ledger, removed });
-  const deleting = new Set(deletions.flatMap(({ wanted }) => wanted.map(([name]) => name)));
+  const deleting = new Set(deletions.flatMap(namesIn));
   const leaving = new Set(removed);
   const good = [...ledger.good].filter(
     ([name]) => latest.releases.has(name) || deleting.has(name) || (live.has(name) && !leaving.has(name)),
   );
-  return { ...ledger, good: new Map(good), removed, changes: [...contents, ...deletions] };
+  const changes = [...contents, ...deletions];
+  return { ...ledger, good: new Map(good), removed, changes, orphans, clusters: latest.clusters };
 }
 
-/**
- * Returns whether a generated Release takes part in the change of its application: its content is not the good one, or it lacks that
- * and can get it. So a Release that nothing changes proves nothing.
- */
-export function affectedIn({ live }: Scene, { good, newcomers }: Ledger): (wanted: Release) => boolean {
-  const waiting = new Set(newcomers);
-  return (wanted) => {
-    const name = nameOf(wanted);
-    if (!isSameContent(wanted, good.get(name))) return !waiting.has(name);
-    const release = live.get(name);
-    return release !== undefined && !isSameContent(wanted, release) && !isLeftOut(release);
+interface Application {
+  name: string;
+  generated: readonly Release[];
+}
+
+/** The held changes of an application keep the Releases that no edit frees. All other Releases are in its open change. */
+function changesOf(tracking: Tracking, application: Application, earlier: readonly Change[]): Change[] {
+  const { scene, ledger, edits, isAffected } = tracking;
+  const { name, generated } = application;
+  if (earlier.length === 0) return generated.some(isAffected) ? [begun(tracking, application, [])] : [];
+  const names = new Set(generated.map(nameOf));
+  const isOwn = ([release]: Change['wanted'][number]): boolean =>
+    names.has(release) || !scene.latest.releases.has(release);
+  const parts = earlier
+    .map((one) => ({ ...one, name, wanted: one.wanted.filter(isOwn) }))
+    .map((one) => (isHeld(one) ? withHold(tracking, one) : (holdOn(tracking, one, generated) ?? one)));
+  const [open, held] = [parts.filter((one) => !isHeld(one)), parts.filter(isHeld)];
+  const staying = held.flatMap((change, index) => {
+    const own = new Set(namesIn(change));
+    // A Release that is added to a held application is held too.
+    const belongs = (one: Release): boolean =>
+      own.has(nameOf(one)) || (index === 0 && edits.added.has(nameOf(one)));
+    return afterEdits(tracking, change, generated.filter(belongs)) ?? [];
+  });
+  const kept = new Set(staying.flatMap(namesIn));
+  const free = generated.filter((one) => !kept.has(nameOf(one)));
+  const isEdited = free.some((one) => edits.changed.has(nameOf(one)));
+  const [same] = open.length === 1 && !isEdited ? open : [];
+  const change =
+    same === undefined
+      ? begun(tracking, { name, generated: free }, earlier)
+      : { ...same, wanted: [...new Map([...same.wanted, ...digestsOf(free)])] };
+  return free.some(isAffected) || isRolling(ledger, change) ? [...staying, change] : staying;
+}
+
+/** What keeps an open change from going on with the rest of its Releases. */
+function holdOn(tracking: Tracking, change: Change, generated: readonly Release[]): Change | undefined {
+  if (change.hasPassedCanary !== true && !hasCanary(tracking.scene, change)) {
+    const why = `its first wave (${change.canary?.slice(0, 3).join(', ') ?? ''}) was taken out before it had proven the change`;
+    return withHold(tracking, { ...change, state: 'Failed', why }, []);
+  }
+  const own = new Set(namesIn(change));
+  const releases = generated.filter((one) => own.has(nameOf(one)));
+  return change.kind === 'Content' ? holdOfEdit(tracking, change, releases) : undefined;
+}
+
+/** A new change. It keeps the first wave that those before it have not passed, and remembers where they have failed. */
+function begun(
+  { scene, isAffected }: Tracking,
+  { name, generated }: Application,
+  before: readonly Change[],
+): Change {
+  const affected = new Set(generated.filter(isAffected).map((one) => accountFor(scene, one)));
+  const { canary } =
+    before.find(
+      (one) => one.hasPassedCanary !== true && one.canary?.some((account) => affected.has(account)),
+    ) ?? {};
+  const install = before.find(({ kind }) => kind === 'Install');
+  const kind = install === undefined ? 'Content' : kindAfter(scene, install, generated);
+  const failed = before
+    .flatMap((one) => one.failed ?? [])
+    .filter(([release, digest]) => digestOf(scene.live.get(release)) === digest);
+  // After a rename, the old Releases still have to wait for the new ones.
+  const isCreating = generated.some((one) => !scene.live.has(nameOf(one)));
+  return {
+    ...{ name, kind, state: 'Open', wanted: digestsOf(generated), since: scene.now.getTime() },
+    canary: kind === 'Content' ? canary : undefined,
+    failed: failed.length > 0 ? [...new Map(failed)] : undefined,
+    isRetried: before.some(({ isRetried }) => isRetried === true) || undefined,
+    inherits: isCreating ? before.flatMap(({ inherits = [] }) => inherits) : undefined,
+  };
+}
+
+/** A change that is under way when Releases are removed may be what replaces them. One that was held before is not. */
+function withInheritance(
+  { scene, ledger, edits }: Tracking,
+  orphans: NonNullable<Ledger['orphans']>,
+): (change: Change) => Change {
+  const known = new Set(ledger.orphans?.map(([name]) => name));
+  const times = new Set(orphans.map(([, at]) => at));
+  const fresh = orphans.some(([name]) => !known.has(name)) ? [scene.now.getTime()] : [];
+  return (change) => {
+    const isHeir =
+      ledger.orphans === undefined ||
+      (change.kind === 'Content' && !isHeld(change)) ||
+      namesIn(change).some((name) => edits.added.has(name));
+    const inherits = [...new Set([...(change.inherits ?? []), ...(isHeir ? fresh : [])])].filter((at) =>
+      times.has(at),
+    );
+    return { ...change, inherits: inherits.length > 0 ? inherits : undefined };
   };
 }
 
@@ -45,42 +134,18 @@ function isRolling({ plans: [plan] }: Ledger, change: Change): boolean {
   return plan !== undefined && change.plan === plan.version && !isHeld(change);
 }
 
-/** The name of an application can change while its Releases stay, as with a new `spec.application`. A held change comes first. */
-function finderIn(
-  changes: readonly Change[],
-): (name: string, releases: readonly Release[]) => Change | undefined {
-  const byName = new Map(changes.map((change) => [change.name, change]));
+/** The name of an application can change while its Releases stay, as with a new `spec.application`. Held changes come first. */
+function finderIn(changes: readonly Change[]): (name: string, releases: readonly Release[]) => Change[] {
+  const byName = Map.groupBy(changes, ({ name }) => name);
   const byRelease = new Map(
-    changes.flatMap((change) => change.wanted.map(([name]) => [name, change] as const)),
+    changes.flatMap((change) => namesIn(change).map((name) => [name, change] as const)),
   );
   return (name, releases) => {
-    const found = [byName.get(name), ...releases.map((one) => byRelease.get(nameOf(one)))].filter(
-      (one) => one !== undefined,
-    );
-    return found.find(isHeld) ?? found[0];
-  };
-}
-
-/** Adding or removing Releases does not change an application. Nor does a change of only some, once the canary is gone. */
-function continued(
-  scene: Scene,
-  { name, generated }: { name: string; generated: readonly Release[] },
-  before: Change | undefined,
-): Change {
-  const wanted = digestsOf(generated);
-  if (before === undefined) return { name, kind: 'Content', state: 'Open', wanted };
-  const known = new Map(before.wanted);
-  const isEdited = wanted.some(([release, digest]) => (known.get(release) ?? digest) !== digest);
-  const isRemaining = wanted.some(([release, digest]) => known.get(release) === digest);
-  const change = { ...before, name, wanted: [...new Map([...known, ...wanted])] };
-  const isProvable = before.hasPassedCanary === true || hasCanary(scene, change);
-  if (isEdited && (isProvable || !isRemaining))
-    return { name, kind: kindAfter(scene, before, generated), state: 'Open', wanted };
-  if (isProvable || isHeld(change)) return change;
-  return {
-    ...change,
-    state: 'Failed',
-    why: `its first wave (${before.canary?.slice(0, 3).join(', ') ?? ''}) was taken out before it had proven the change`,
+    const found = new Set([
+      ...(byName.get(name) ?? []),
+      ...releases.flatMap((one) => byRelease.get(nameOf(one)) ?? []),
+    ]);
+    return [...found].sort((a, b) => Number(isHeld(b)) - Number(isHeld(a)));
   };
 }
 
@@ -105,7 +170,7 @@ export function hasCanary(scene: Scene, { canary, wanted }: Change): boolean {
 }
 
 /** An orphan that is gone stays in its change, so that its wave remains the first. */
-function deletionsOf({ set, latest, orphans, live }: Scene, ledger: Ledger): Change[] {
+function deletionsOf({ set, latest, orphans, live, now }: Scene, ledger: Ledger): Change[] {
   if (set.spec.prune?.orphaned !== true) return [];
   const removed = new Set(ledger.removed);
   const due = orphans.filter(
@@ -121,7 +186,13 @@ function deletionsOf({ set, latest, orphans, live }: Scene, ledger: Ledger): Cha
   );
   for (const [application, own] of due.length === 0 ? [] : Map.groupBy(due, applicationsIn(live))) {
     const name = deletionOf(application);
-    const change = earlierOf(name, own) ?? { name, kind: 'Deletion', state: 'Open', wanted: [] };
+    const change = earlierOf(name, own)[0] ?? {
+      name,
+      kind: 'Deletion',
+      state: 'Open',
+      wanted: [],
+      since: now.getTime(),
+    };
     names.set(change, [...(names.get(change) ?? []), ...own.map(nameOf)]);
   }
   return [...names].flatMap(([change, own]) => {

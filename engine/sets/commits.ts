@@ -6,7 +6,7 @@ import { digestOf } from '../revisions/revision.ts';
 import type { Latest, SetSituation } from './situation.ts';
 import { MAX_COMMITS } from '../../api/notifications.ts';
 
-interface Expanded extends Pick<SetSituation, 'set' | 'latest' | 'fleet'> {
+interface Expanded extends Pick<SetSituation, 'set' | 'latest' | 'fleet' | 'rollout'> {
   /** A Release that has got the latest revision, and is pinned to something else. */
   pinned?: string | undefined;
 }
@@ -18,7 +18,7 @@ export function withCommits(situation: Expanded, status: ReleaseSetStatus): Rele
 }
 
 function commitsOfSet(
-  { set, latest, fleet, pinned }: Expanded,
+  { set, latest, fleet, rollout, pinned }: Expanded,
   { conditions, revision, releases, applications = [] }: ReleaseSetStatus,
 ): readonly StoredCommit[] {
   const before = set.status?.commits ?? [];
@@ -34,8 +34,9 @@ function commitsOfSet(
     reason === 'ReleasesFailed'
       ? !isNew && !isRolling && releases?.outdated === 0
       : reason === 'RolloutStopped'
-        ? !applications.some(({ state }) => state === 'RollingOut') ||
-          !applications.some(({ isHeld }) => isHeld === true)
+        ? rollout?.status?.outage === undefined &&
+          (!applications.some(({ state }) => state === 'RollingOut') ||
+            !applications.some(({ isHeld }) => isHeld === true))
         : reason === 'Conflict' || reason === 'Rejected';
   const state = reason === 'ReleasesReady' ? 'Succeeded' : hasFailed ? 'Failed' : 'Pending';
   if (pinned !== undefined && !hasFailed) {

@@ -6,7 +6,7 @@ import type { Release } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { omit } from '../objects/value.ts';
 import { isOfSet, leavingIn, originIn, type Revision, revisionOf, written } from '../revisions/revision.ts';
-import { admitNewcomers, advanceInstalls } from './arrivals.ts';
+import { advanceInstalls } from './arrivals.ts';
 import { trackChanges } from './changes.ts';
 import { openLedger } from './firstRecord.ts';
 import { isFleetBusy, learn } from './learn.ts';
@@ -14,8 +14,8 @@ import { courseOf, firstOrigin, needsPlan, nextPlan, withoutOrphans } from './pl
 import { decidePrune, type Pruning } from './prune.ts';
 import { hasSameContents, isHeld, isSameContent, type Ledger, type SetRecord } from './record.ts';
 import { isOwnFleet, type Latest, nameOf, type Scene, sceneOf, type SetSituation } from './situation.ts';
-import { chooseTurns } from './turns.ts';
-import { corrected, directWrites } from './writes.ts';
+import { takeTurns, withoutLeavers } from './queue.ts';
+import { closureFor, corrected, directWrites } from './writes.ts';
 
 /** What is written, in this order. Each write is safe to be the last one. */
 export interface SetDecision {
@@ -47,15 +47,16 @@ const STALE_MS = 5_000;
  * With a Fleet, these terms hold:
  * - The *content* of a Release is what the template makes for it, with the files that it reads. A digest identifies it.
  * - Content is *good* once a rollout has completed with it. The *record* has the good content of each Release.
- * - A *change* is what one application is to get, or the deletion of some of its Releases. It is *open*, or else *held*: failed at the
- *   gate, or stopped by a user. It ends when it is good everywhere, or when the source wants something else for that application.
+ * - A *change* is what Releases of one application are to get, or the deletion of some of them. It is *open*, or else *held*: failed at
+ *   the gate, or stopped. An open one ends when it is good everywhere, or is edited. holds.ts says which edits end a held one.
  * - A *plan* is what the Fleet does in one rollout. Its revision is the good content with some open changes, and never has a held one.
  *
  * 1. The record learns from the Fleet: what users have decided, and whether its rollout has completed or failed.
  * 2. The latest expansion is compared with the record, which begins, continues or ends changes. Good content is extended to new accounts,
  *    and to the applications of a new set that are ready in their first wave.
  * 3. The set writes what needs no proof: deleted Releases return, edits are undone, and abandoned content goes back.
- * 4. If nothing of that is left, and the plan no longer fits, the Fleet gets a new one. Only the Fleet spreads content that is not good.
+ * 4. If nothing of that is left, and the plan no longer fits, the Fleet gets a new one; queue.ts says with which changes. Only the Fleet
+ *    spreads content that is not good.
  * 5. An orphan is deleted once its grace is over, the Fleet has marked it, and no other Release may still want its objects.
  *
  * The record is stored before any other write, so a controller that is killed at any line leaves a set that the next one continues.
@@ -66,7 +67,7 @@ export function decideSet(situation: SetSituation): SetDecision {
   const generated = latestRevision(scene);
   const conflicts = scene.isFrozen === true ? [] : conflictsOf(scene);
   const taken = conflicts.length > 0 ? [] : takenOver(scene);
-  const next =
+  const { joinAt = Infinity, ...next }: Next =
     conflicts.length + taken.length > 0
       ? {
           store: taken.length > 0 ? [generated] : [],
@@ -85,11 +86,18 @@ export function decideSet(situation: SetSituation): SetDecision {
     store: [...new Map(next.store.map((one) => [one.version, one])).values()].filter(
       ({ version }) => !revisions.has(version),
     ),
-    requeueAt: Math.min(next.pruning.requeueAt ?? Infinity, isInDoubt ? now.getTime() + STALE_MS : Infinity),
+    requeueAt: Math.min(
+      next.pruning.requeueAt ?? Infinity,
+      joinAt,
+      closureFor(scene, next.record ?? {})?.until ?? Infinity,
+      isInDoubt ? now.getTime() + STALE_MS : Infinity,
+    ),
   };
 }
 
-type Next = Pick<SetDecision, 'store' | 'record' | 'releases' | 'fleet' | 'pruning' | 'waiting'>;
+type Next = Pick<SetDecision, 'store' | 'record' | 'releases' | 'fleet' | 'pruning' | 'waiting'> & {
+  joinAt?: number | undefined;
+};
 
 function atOnce(scene: Scene, generated: Revision): Next {
   const { set, fleet, live, isFrozen = false } = scene;
@@ -120,25 +128,26 @@ function atOnce(scene: Scene, generated: Revision): Next {
 function inWaves(scene: Scene, generated: Revision): Next {
   const { isFrozen = false } = scene;
   const learned = learn(scene, openLedger(scene));
-  const tracked = isFrozen
-    ? learned
-    : advanceInstalls(scene, trackChanges(scene, admitNewcomers(scene, learned)));
+  const tracked = withoutLeavers(
+    scene,
+    isFrozen ? learned : advanceInstalls(scene, trackChanges(scene, learned)),
+  );
   const good = goodRevision(scene, tracked, generated);
   const releases = directWrites(scene, tracked, { generated, good });
 
   const isQuiet = !isFrozen && releases.length === 0 && !isFleetBusy(scene);
   const isMarked = markedIn(scene, tracked);
-  const pruning = decidePrune(scene, (orphan) => isQuiet && isMarked(orphan));
-  const turns = chooseTurns(scene, tracked, pruning);
+  const pruning = decidePrune({ ...scene, ledger: tracked }, (orphan) => isQuiet && isMarked(orphan));
+  const turns = takeTurns(scene, tracked, pruning);
   const { ledger = tracked, revision } =
     isQuiet && needsPlan(scene, tracked, turns) ? nextPlan(scene, tracked, turns, good) : {};
   const plans = isFrozen
     ? ledger.plans
     : ledger.plans.map((plan) => (plan.version === revision?.version ? plan : withoutOrphans(scene, plan)));
   return {
-    ...{ releases, pruning, waiting: turns.waiting },
+    ...{ releases, pruning, waiting: turns.waiting, joinAt: turns.joinAt },
     store: [generated, good, ...(revision === undefined ? [] : [revision])],
-    record: { ...ledger, plans, good: good.version },
+    record: { ...ledger, plans, good: good.version, ...(isQuiet && { expeditedBy: undefined }) },
     fleet: isQuiet ? fleetWith(scene, plans[0]?.version) : undefined,
   };
 }
@@ -149,6 +158,7 @@ function markedIn(scene: Scene, { removed, changes, plans: [plan] }: Ledger): (o
   const isRunning =
     plan !== undefined &&
     scene.fleet?.status?.version === plan.version &&
+    plan.isReplaced !== true &&
     courseOf(scene, plan.version) === 'Running';
   const open = changes.filter(
     (change) => isRunning && change.kind === 'Deletion' && change.plan === plan.version && !isHeld(change),

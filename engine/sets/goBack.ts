@@ -2,7 +2,7 @@ import type { Release } from '../../api/release.ts';
 import { digestOf, type Revision, revisionNameOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
 import { earlierContent } from './earlierContent.ts';
-import { type Change, digestsOf, isSameContent, type Ledger, reopened } from './record.ts';
+import { type Change, digestsOf, isSameContent, type Ledger, namesIn, reopened } from './record.ts';
 import { nameOf, type Scene } from './situation.ts';
 
 type Past = Pick<Scene, 'revisions' | 'fleet' | 'live'>;
@@ -23,33 +23,57 @@ export function goBack(
   if (revision === undefined) return ledger;
   const isCompleted = scene.fleet?.status?.completedVersions?.includes(version) === true;
   const chosen = contentAt(scene, ledger.good, revision);
-  const changing = new Set(
-    ledger.changes.flatMap(({ kind, wanted }) => (kind === 'Deletion' ? [] : wanted.map(([name]) => name))),
-  );
-  const settled = [...scene.applications]
-    .filter(([, generated]) => !generated.some((one) => changing.has(nameOf(one))))
-    .map(([name, generated]): Change => {
-      const wanted = digestsOf(generated.flatMap((one) => ledger.good.get(nameOf(one)) ?? []));
-      return { name, kind: 'Content', state: 'Open', wanted };
-    });
   const isMeant = ({ name, kind }: Change): boolean => (application ?? name) === name && kind !== 'Install';
+  const whole = wholeApplications(scene, ledger, { isMeant, chosen, isCompleted });
   const good = new Map(ledger.good);
   // An orphan may be generated again.
   const applicationOf = applicationsIn(ledger.good);
   for (const [name, own] of isCompleted ? ledger.good : [])
     if (!scene.latest.releases.has(name) && (application === undefined || application === applicationOf(own)))
       good.set(name, chosen.get(name) ?? own);
-  const changes = [...ledger.changes, ...settled.filter((one) => isMeant(one) && !isIn(one, chosen))].map(
-    (change): Change => {
-      if (!isMeant(change)) return change;
-      if (!isCompleted && isIn(change, revision.releases)) return reopened(change);
-      const goesBack = isCompleted && change.kind === 'Content';
-      for (const content of goesBack ? change.wanted.flatMap(([name]) => chosen.get(name) ?? []) : [])
-        good.set(nameOf(content), content);
-      return { ...reopened(change), state: 'Stopped', why, goesBack };
-    },
-  );
-  return { ...ledger, good, changes };
+  const changes = whole.map((change): Change => {
+    if (!isMeant(change)) return change;
+    if (!isCompleted && isIn(change, revision.releases)) return reopened(change);
+    const goesBack = isCompleted && change.kind === 'Content';
+    for (const content of goesBack ? change.wanted.flatMap(([name]) => chosen.get(name) ?? []) : [])
+      good.set(nameOf(content), content);
+    return { ...reopened(change), state: 'Stopped', why, goesBack };
+  });
+  const goingBack = new Set(changes.filter(({ goesBack }) => goesBack === true).flatMap(namesIn));
+  return { ...ledger, good, changes, returning: ledger.returning?.filter((name) => !goingBack.has(name)) };
+}
+
+/**
+ * The changes, widened to all Releases of the applications that are meant. One without any gets a change if the revision has other content
+ * for it, or if it has yet to return.
+ */
+function wholeApplications(
+  { applications }: Scene,
+  { changes, good, returning }: Ledger,
+  {
+    isMeant,
+    chosen,
+    isCompleted,
+  }: { isMeant: (change: Change) => boolean; chosen: Revision['releases']; isCompleted: boolean },
+): Change[] {
+  const contents = changes.filter(({ kind }) => kind !== 'Deletion');
+  const [changing, back] = [new Set(contents.flatMap(namesIn)), new Set(returning)];
+  const settled = [...applications].flatMap(([name, generated]): Change[] => {
+    const others = generated.map(nameOf).filter((one) => !changing.has(one));
+    const wanted = digestsOf(others.flatMap((one) => good.get(one) ?? []));
+    const change: Change = { name, kind: 'Content', state: 'Open', wanted };
+    const isDue =
+      others.length < generated.length || others.some((one) => back.has(one)) || !isIn(change, chosen);
+    return wanted.length > 0 && isMeant(change) && isDue ? [change] : [];
+  });
+  const all = [...changes, ...settled];
+  const isJoined = (change: Change): boolean => isCompleted && isMeant(change) && change.kind === 'Content';
+  const joined = Map.groupBy(all.filter(isJoined), ({ name }) => name)
+    .values()
+    .flatMap(([first, ...others]) =>
+      first === undefined ? [] : [{ ...first, wanted: [first, ...others].flatMap(({ wanted }) => wanted) }],
+    );
+  return [...all.filter((change) => !isJoined(change)), ...joined];
 }
 
 /** Whether a revision has the change. It may lack Releases that were added to it since. */

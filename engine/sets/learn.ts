@@ -5,12 +5,11 @@ import { leavingIn } from '../revisions/revision.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { hasCanary } from './changes.ts';
 import { goBack, isIn } from './goBack.ts';
-import { type Change, isHeld, isSameContent, type Ledger, type Plan, reopened } from './record.ts';
-import { outcomeOf, type Scene } from './situation.ts';
+import { type Change, isHeld, isSameContent, type Ledger, MAX_WHY, type Plan, reopened } from './record.ts';
+import { isOutOfReach, outcomeOf, type Scene } from './situation.ts';
+import { isOutage } from '../fleet/state/outage.ts';
 
 // Writes into the record what the Fleet has found out, and what users have told it.
-
-const MAX_WHY = 300;
 
 export function learn(scene: Scene, ledger: Ledger): Ledger {
   if (isFleetBusy(scene)) return ledger;
@@ -34,7 +33,7 @@ export function isFleetBusy({ fleet, actions = [] }: Scene): boolean {
   );
 }
 
-function afterAction(scene: Scene, ledger: Ledger, { spec, status }: FleetAction): Ledger {
+function afterAction(scene: Scene, ledger: Ledger, { metadata, spec, status }: FleetAction): Ledger {
   const { verb, application, actor = 'a user', reason } = spec;
   const { targetVersion: target = '' } = status ?? {};
   const whyFor = (deed: string): string => `${deed} by ${actor}: ${reason}`.slice(0, MAX_WHY);
@@ -77,7 +76,14 @@ function afterAction(scene: Scene, ledger: Ledger, { spec, status }: FleetAction
       ({ name }) => name === application,
       (one) => ({ ...resumed(one), plan: undefined, isRetried: true }),
     );
-  if (verb === 'Resume' || verb === 'Expedite') return each(isHalted, resumed);
+  if (verb === 'Resume') return each(isHalted, resumed);
+  if (verb === 'Expedite') {
+    const next = each(isHalted, resumed);
+    const isForOthers =
+      scene.fleet?.status?.hold === undefined &&
+      next.changes.some((one) => isUnderWay(one) && one.plan !== target);
+    return isForOthers ? { ...next, expeditedBy: metadata.name } : next;
+  }
   const declared = verb === 'ClearHold' ? scene.revisions.get(target) : undefined;
   return declared === undefined ? ledger : each((one) => isIn(one, declared.releases), resumed);
 }
@@ -105,7 +111,7 @@ function afterRollout(scene: Scene, ledger: Ledger): Ledger {
   return { ...ledger, changes };
 }
 
-/** The changes that a pause of the gate is about, each with its Release. If no Release stands out, it is about all. */
+/** The changes that a pause of the gate is about, each with its Release. If no Release stands out, it is about all. An outage is about none. */
 function blame(
   { rollout, live, revisions }: Scene,
   { changes }: Ledger,
@@ -114,8 +120,11 @@ function blame(
   const { member, signal } = rollout?.status?.pause ?? {};
   const own = changes.filter((change) => change.plan === plan.version);
   const named = member?.split('/').slice(1) ?? [];
+  const planned = new Set([...plan.releases, ...plan.deleted.map(({ name }) => name)]);
+  const hasLeft = plan.isPartial === true && named.some((name) => !planned.has(name));
+  if (isOutage(rollout?.status?.pause) || hasLeft) return new Map();
   const unready = plan.releases.filter((name) =>
-    [live.get(name)].some((one) => one && outcomeOf(one) !== 'ready'),
+    [live.get(name)].some((one) => one && outcomeOf(one) !== 'ready' && !isOutOfReach(one)),
   );
   const content = revisions.get(plan.version)?.releases;
   const failing = unready.filter((name) => isSameContent(live.get(name), content?.get(name)));

@@ -54,11 +54,20 @@ export function viewOf(
     planned ??
     planOfUser({ version: revision.version, releases: isOfUser ? content : NOTHING.releases }, live);
   const changes = record.changes.filter((change) => change.plan === version);
-  const isReplaced = !isOfUser && (plan !== record.plans[0] || changes.some(isHeld));
+  const isOver = !isOfUser && (plan !== record.plans[0] || plan.isReplaced === true);
+  const isReplaced = isOver || (!isOfUser && changes.some(isHeld));
+  const { version: next = '', expeditedBy } = record.plans[0] ?? {};
   const ofSet: OfSet = {
     stored: [...revisions.keys()],
     base: plan.base,
     isGood: plan.isGood,
+    isPartial: plan.isPartial === true,
+    hasLeft: (name) =>
+      plan.isPartial === true &&
+      !plan.releases.includes(name) &&
+      !plan.deleted.some((one) => one.name === name),
+    isOver,
+    expedited: expeditedBy === undefined ? undefined : { version: next, action: expeditedBy },
     isIdle: !isOfUser && !isReplaced && changes.length === 0,
     waitsFor:
       !isOfUser && set.spec.suspend === true
@@ -66,7 +75,7 @@ export function viewOf(
         : isReplaced
           ? 'its ReleaseSet holds a change of this rollout'
           : undefined,
-    held: record.changes.filter(isHeld).map(({ name }) => name),
+    held: [...new Set(record.changes.filter(isHeld).map(({ name }) => name))],
     applications: () => [
       ...new Set([...good.values().map(applicationsIn(good)), ...record.changes.map(({ name }) => name)]),
     ],
@@ -135,7 +144,14 @@ function updatedBy(
     return [
       release === undefined
         ? [next, { ...place, standIn: 'Waiting' }]
-        : [release, { ...place, revision: versionOf(release, next) }],
+        : [
+            release,
+            {
+              ...place,
+              revision: versionOf(release, next),
+              isUnproven: !isSameContent(release, before.good.get(name)),
+            },
+          ],
     ];
   });
 }

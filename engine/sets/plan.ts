@@ -6,10 +6,12 @@ import { isIn } from './goBack.ts';
 import { type Change, hasSameContents, isHeld, isSameContent, type Ledger, type Plan } from './record.ts';
 import { nameOf, outcomeOf, type Scene } from './situation.ts';
 import type { Turn, Turns } from './turns.ts';
+import { isOutage } from '../fleet/state/outage.ts';
 
 // Decides when the Fleet gets another revision, and makes it.
 
-type Course = 'Running' | 'Completed' | 'PausedByUser' | 'Halted';
+/** `Halted` needs a decision. In an `Outage`, the rollout is paused until a Cluster answers again. */
+type Course = 'Running' | 'Outage' | 'Completed' | 'PausedByUser' | 'Halted';
 
 /** How the rollout of a version stands. One that the Fleet has yet to record counts as running. */
 export function courseOf({ fleet, rollout }: Scene, version: string | undefined): Course {
@@ -18,6 +20,7 @@ export function courseOf({ fleet, rollout }: Scene, version: string | undefined)
     (rollout?.spec.version === version ? rollout?.status : undefined) ?? {};
   if (fleet?.status?.version !== version || state === undefined || state === 'Running') return 'Running';
   if (state === 'Completed') return state;
+  if (state === 'Paused' && isOutage(pause)) return 'Outage';
   return state === 'Paused' && pause?.by === 'Operator' ? 'PausedByUser' : 'Halted';
 }
 
@@ -35,7 +38,8 @@ export function needsPlan(scene: Scene, ledger: Ledger, { due, canary }: Turns):
   const course = courseOf(scene, plan.version);
   if (course === 'Completed') return due.length > 0 || isOutdated(scene, ledger, plan);
   const own = changes.filter((change) => change.plan === plan.version && change.goesBack !== true);
-  if (own.length !== plan.changes || due.some(({ change }) => change.isRetried === true)) return true;
+  if (plan.isReplaced === true || own.length !== plan.changes || isEmpty(scene, ledger, plan)) return true;
+  if (due.some(({ change }) => change.isRetried === true)) return true;
   // A deleted Release without good content only returns with a plan that creates it.
   const planned = new Set([
     ...plan.created,
@@ -46,7 +50,7 @@ export function needsPlan(scene: Scene, ledger: Ledger, { due, canary }: Turns):
     change.kind === 'Content' &&
     change.hasPassedCanary !== true &&
     releases.some((one) => !planned.has(nameOf(one)) && first.has(accountFor(scene, one)));
-  if (course === 'Running')
+  if (course === 'Running' || course === 'Outage')
     return own.some(isHeld) || due.some((turn) => turn.change.plan !== plan.version || hasNewCanary(turn));
   return course === 'Halted' && (due.length > 0 || own.length === 0);
 }
@@ -58,7 +62,8 @@ function endsHold(
   { due, version }: Pick<Turns, 'due'> & { version: string },
 ): boolean {
   const course = courseOf(scene, version);
-  if (course === 'Completed' || course === 'Halted') return due.length > 0 || !changes.some(isHeld);
+  if (course === 'Completed' || course === 'Halted' || course === 'Outage')
+    return due.length > 0 || !changes.some(isHeld);
   const chosen = scene.revisions.get(version)?.releases ?? new Map<string, Release>();
   const isOnItsWay = (wanted: Release): boolean =>
     [scene.live.get(nameOf(wanted))].some(
@@ -71,18 +76,25 @@ function endsHold(
 }
 
 /** Whether a completed rollout no longer describes the Releases, so that the Fleet would report them as diverged. */
-function isOutdated(
-  { revisions, latest, live }: Scene,
-  { good }: Ledger,
-  { version, releases, deleted }: Plan,
-): boolean {
-  const content = revisions.get(version)?.releases;
+function isOutdated(scene: Scene, ledger: Ledger, plan: Plan): boolean {
+  const { revisions, latest } = scene;
+  const content = revisions.get(plan.version)?.releases;
   return (
-    releases.some(
-      (name) => latest.releases.has(name) && !isSameContent(good.get(name), content?.get(name)),
+    plan.isPartial === true ||
+    plan.isReplaced === true ||
+    plan.releases.some(
+      (name) => latest.releases.has(name) && !isSameContent(ledger.good.get(name), content?.get(name)),
     ) ||
-    deleted.some(({ name }) => latest.releases.has(name)) ||
-    (releases.length + deleted.length === 0 && good.keys().some((name) => live.has(name)))
+    plan.deleted.some(({ name }) => latest.releases.has(name)) ||
+    isEmpty(scene, ledger, plan)
+  );
+}
+
+/** Whether the Fleet has no members, although it could have some. It would never record that its rollout is over. */
+function isEmpty({ live }: Scene, { good }: Ledger, { releases, deleted }: Plan): boolean {
+  return (
+    releases.length + deleted.length === 0 &&
+    good.entries().some(([name, one]) => isSameContent(one, live.get(name)))
   );
 }
 
@@ -99,7 +111,7 @@ export function withoutOrphans({ latest, live, revisions }: Scene, plan: Plan): 
 export function nextPlan(
   scene: Scene,
   ledger: Ledger,
-  { due, canary }: Turns,
+  { due, canary, yielding = [] }: Turns,
   base: Revision,
 ): { ledger: Ledger; revision: Revision } {
   const { live, fleet } = scene;
@@ -135,6 +147,7 @@ export function nextPlan(
     [live.get(name)].some((one) => one && outcomeOf(one) === 'failed');
   const plan: Plan = {
     ...{ version: revision.version, changes: due.length, isGood, created, deleted, canary },
+    expeditedBy: ledger.expeditedBy,
     base: base.releases.size === 0 ? undefined : base.version,
     releases:
       due.length > 0
@@ -146,8 +159,9 @@ export function nextPlan(
   };
   const turns = new Map(due.map(({ change, releases }) => [change, releases]));
   const accounts = new Set(canary);
-  const changes = ledger.changes.map((change): Change => {
-    const releases = turns.get(change);
+  const changes = ledger.changes.map((given): Change => {
+    const releases = turns.get(given);
+    const change = yielding.includes(given) ? { ...given, hasYielded: true } : given;
     // A pause ends with its rollout, but what it has stopped stays so.
     if (releases === undefined) return { ...change, plan: undefined, isPaused: undefined };
     const needsProof =
@@ -155,7 +169,12 @@ export function nextPlan(
     const first = [...new Set(releases.map((one) => accountFor(scene, one)))].filter((one) =>
       accounts.has(one),
     );
-    return { ...change, plan: plan.version, isRetried: undefined, canary: needsProof ? first : undefined };
+    return {
+      ...change,
+      plan: plan.version,
+      isRetried: undefined,
+      canary: needsProof ? first : undefined,
+    };
   });
   const followed = ledger.plans.filter(
     ({ version }) => version === fleet?.status?.version && version !== plan.version,

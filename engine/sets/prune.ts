@@ -10,13 +10,12 @@ import { asNeighbor } from '../prune/neighbors.ts';
 import { type LeavingEntry, NO_SURROUNDINGS, type Snapshot } from '../prune/snapshot.ts';
 import { decideLeaving, type Verdict } from '../prune/verdict.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
-import { hasClaimed, homeOf, isOtherApplication, siteOf } from './siblings.ts';
+import { dependentsAmong, heirsOf } from './heirs.ts';
+import type { Ledger } from './record.ts';
 import { nameOf, type Scene } from './situation.ts';
 import { closureAt } from '../time/windows.ts';
 
 const HOUR_MS = 3_600_000;
-/** One is enough to hold a deletion. */
-const MAX_HEIRS = 100;
 
 export interface Pruning {
   /** Their deletion is recorded in the stored status. */
@@ -28,22 +27,16 @@ export interface Pruning {
   unapproved: ReadonlySet<string>;
   /** For each orphan, the Releases that may take over its objects, and have not said yet whether they do. */
   heirs: ReadonlyMap<string, readonly string[]>;
+  /** For each orphan, the other orphans that name it in `dependsOn`. They go first. */
+  dependents: ReadonlyMap<string, readonly string[]>;
   /** When to decide again, in milliseconds since the epoch. */
   requeueAt?: number | undefined;
   /** Why a window of the Fleet holds the deletions back. */
   closure?: string | undefined;
 }
 
-type Input = Pick<Scene, 'set' | 'latest' | 'members' | 'orphans' | 'graceMs' | 'now'>;
+type Input = Pick<Scene, 'set' | 'latest' | 'members' | 'orphans' | 'graceMs' | 'now'> & { ledger?: Ledger };
 
-const BEHIND_OTHERS: ReadonlySet<string> = new Set([
-  'WaitingForClusterWave',
-  'ClusterWaveFailed',
-  'WaitingForDependency',
-  'DependencyFailed',
-]);
-
-const reasonOf = ({ status }: Release): string => conditionOf(status?.conditions, 'Ready')?.reason ?? '';
 const idOf = ({ metadata: { uid = '' } }: Release): string => uid.slice(0, 13);
 
 /**
@@ -60,12 +53,14 @@ export function decidePrune(input: Input, hasTurn: (orphan: Release) => boolean)
   const due = removed.filter((one) => !inGrace.has(nameOf(one)));
   const { recorded, ...limited } = withinLimit(input, due);
   const heirs = heirsOf(input, due);
+  const dependents = dependentsAmong(due.length === 0 ? [] : orphans);
   const closure = due.length === 0 ? undefined : closureAt(set.spec.fleet?.windows, now.getTime());
   const deletions = due.filter(
     (one) =>
       closure === undefined &&
       recorded.has(idOf(one)) &&
       hasTurn(one) &&
+      !dependents.has(nameOf(one)) &&
       mayGo(input, one, heirs.get(nameOf(one))),
   );
   const ends = [
@@ -80,6 +75,7 @@ export function decidePrune(input: Input, hasTurn: (orphan: Release) => boolean)
     inGrace,
     deletions,
     heirs,
+    dependents,
     closure: closure?.why,
     requeueAt: Math.min(...ends),
   };
@@ -171,38 +167,6 @@ function withinLimit(
   };
 }
 
-/** An heir is missing or has not begun to apply, or it is another application that has not rendered its latest content. */
-function heirsOf(
-  { set: { spec }, latest, members }: Input,
-  due: readonly Release[],
-): Map<string, readonly string[]> {
-  if (due.length === 0) return new Map();
-  // With a Fleet, later waves are created later, and must not hold the deletions of earlier ones.
-  const placeOf = (release: Release): string => (spec.fleet === undefined ? '' : siteOf(release, spec.fleet));
-  // Those that wait for a Release which needs the deletion would wait for ever. They have said which data they want.
-  const isNeeded = members.some((one) => reasonOf(one) === 'OwnershipConflict');
-  const begun = new Set(
-    members.filter((one) => hasTried(one) || (isNeeded && BEHIND_OTHERS.has(reasonOf(one)))).map(nameOf),
-  );
-  const untried = Map.groupBy(
-    latest.releases.values().filter((one) => !begun.has(nameOf(one))),
-    placeOf,
-  );
-  const undecided = Map.groupBy(
-    members.filter((one) => !hasClaimed(one, latest.releases.get(nameOf(one)))),
-    (one) => homeOf(one, spec.fleet),
-  );
-  return new Map(
-    due.map((orphan) => {
-      const others = (undecided.get(homeOf(orphan, spec.fleet)) ?? [])
-        .values()
-        .filter((one) => isOtherApplication(one, orphan));
-      const heirs = [...(untried.get(placeOf(orphan)) ?? []).slice(0, MAX_HEIRS), ...others.take(MAX_HEIRS)];
-      return [nameOf(orphan), [...new Set(heirs.map(nameOf))]];
-    }),
-  );
-}
-
 function mayGo(input: Input, orphan: Release, heirs: readonly string[] = []): boolean {
   const entry = keyOf(orphan);
   const silence = { why: 'its turn has not come', touched: new Set([keyString(entry)]) };
@@ -225,10 +189,4 @@ export function isProtected({ metadata, spec, status }: Release): boolean {
     spec.pin !== undefined ||
     conditionOf(status?.conditions, 'Ready')?.reason === 'Suspended'
   );
-}
-
-/** A Release that takes the place of another one has to know its objects before that one deletes them. */
-function hasTried({ status = {} }: Release): boolean {
-  const hasBegun = status.lastSuccessful !== undefined || (status.inventory?.entries ?? 0) > 0;
-  return hasBegun || conditionOf(status.conditions, 'Ready')?.reason === 'OwnershipConflict';
 }

@@ -15,6 +15,14 @@ export interface SetRecord {
   removed: string[];
   /** The UIDs of the FleetActions that are accounted for. */
   seen: string[];
+  /** The Releases that the source has taken back to their good content, and that do not have it yet. */
+  returning?: string[] | undefined;
+  /** Each orphan, with the time of the expansion that has left it out (ms). */
+  orphans?: [name: string, at: number][] | undefined;
+  /** `Latest.clusters` of the last expansion. */
+  clusters?: string | undefined;
+  /** The FleetAction that has expedited the changes which wait for the next rollout. */
+  expeditedBy?: string | undefined;
 }
 
 /** The record while a decision is made, with the good content itself. */
@@ -22,7 +30,10 @@ export interface Ledger extends Omit<SetRecord, 'good'> {
   good: Revision['releases'];
 }
 
-/** What one application is to get and does not have everywhere, or the deletion of some of its Releases. */
+/**
+ * What Releases of one application are to get and do not have everywhere, or the deletion of some of them. An application has at most one
+ * open change, beside held ones for other Releases.
+ */
 export interface Change {
   /** The name of the application; for a deletion, see deletionOf. */
   name: string;
@@ -45,6 +56,18 @@ export interface Change {
   goesBack?: boolean | undefined;
   /** A user has opened it again, and it waits for a new plan. */
   isRetried?: boolean | undefined;
+  /** When it began (ms). */
+  since?: number | undefined;
+  /** What is held: the part of `wanted` that was not good at that time. `wanted` goes on following the source. */
+  held?: Change['wanted'] | undefined;
+  /** The source has changed it since it was held, without ending the hold. */
+  hasNewer?: boolean | undefined;
+  /** The Releases that have failed, with the digests that they had. The fix remembers them too. */
+  failed?: Change['wanted'] | undefined;
+  /** Its rollout has begun again, so that others could join. */
+  hasYielded?: boolean | undefined;
+  /** It may take over the objects of the orphans of these times. See `SetRecord.orphans`. */
+  inherits?: number[] | undefined;
 }
 
 /** What the Fleet does in the rollout of one revision. */
@@ -63,6 +86,12 @@ export interface Plan {
   deleted: Deleted[];
   /** The accounts of the first wave. */
   canary: string[];
+  /** Changes have left it, and the others go on. So its revision has content that it does not prove. */
+  isPartial?: boolean | undefined;
+  /** It cannot go on, and the next plan is due. */
+  isReplaced?: boolean | undefined;
+  /** The FleetAction that has expedited its changes while they were waiting. */
+  expeditedBy?: string | undefined;
 }
 
 /** The labels place the Release in its wave, also after it is gone. */
@@ -72,6 +101,8 @@ export interface Deleted {
   labels: Record<string, string>;
 }
 
+export const MAX_WHY = 300;
+
 export function deletionOf(application: string): string {
   return `deletion of ${application}`;
 }
@@ -80,9 +111,15 @@ export function isHeld({ state }: Change): boolean {
   return state !== 'Open';
 }
 
-/** The change without what has held it. */
-export function reopened({ name, kind, wanted, canary, hasPassedCanary, plan }: Change): Change {
-  return { name, kind, state: 'Open', wanted, canary, hasPassedCanary, plan };
+/** The change without what has held it. If the source has changed meanwhile, its rollout and its proof were for other content. */
+export function reopened(change: Change): Change {
+  const { name, kind, wanted, canary, hasPassedCanary, plan, since, inherits } = change;
+  const proof = change.hasNewer === true ? {} : { hasPassedCanary, plan };
+  return { name, kind, state: 'Open', wanted, canary, since, inherits, ...proof };
+}
+
+export function namesIn({ wanted }: Pick<Change, 'wanted'>): string[] {
+  return wanted.map(([name]) => name);
 }
 
 export function digestsOf(releases: readonly Release[]): Change['wanted'] {

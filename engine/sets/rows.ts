@@ -6,6 +6,7 @@ import type { SetDecision } from './decide.ts';
 import { courseOf } from './plan.ts';
 import { type Change, isSameContent } from './record.ts';
 import { nameOf, outcomeOf } from './situation.ts';
+import { closureFor } from './writes.ts';
 
 const ORDER: readonly ApplicationRow['state'][] = ['Failed', 'Stopped', 'RollingOut', 'Waiting', 'Proven'];
 
@@ -13,13 +14,35 @@ const ORDER: readonly ApplicationRow['state'][] = ['Failed', 'Stopped', 'Rolling
 export function rowsOf(decision: SetDecision): ApplicationRow[] {
   const { record, scene } = decision;
   if (record === undefined) return [];
-  const changing = new Set(record.changes.map(({ name }) => name));
-  const proven = [...scene.applications]
-    .filter(([name]) => !changing.has(name))
-    .map(([name]): ApplicationRow => ({ name, state: 'Proven', ...countsOf(decision, name) }));
-  return [...record.changes.map((change) => rowOf(decision, change)), ...proven]
-    .sort((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state) || (a.name < b.name ? -1 : 1))
+  const changing = Map.groupBy(record.changes, ({ name }) => name);
+  const settled = [...scene.applications.keys()].filter((name) => !changing.has(name));
+  const rankOf = ({ state }: ApplicationRow): number => ORDER.indexOf(state);
+  const worstOf = (changes: readonly Change[]): ApplicationRow[] =>
+    changes
+      .map((change) => rowOf(decision, change))
+      .sort((a, b) => rankOf(a) - rankOf(b))
+      .slice(0, 1);
+  return [...changing.values().flatMap(worstOf), ...settled.map(settledRowIn(decision))]
+    .sort((a, b) => rankOf(a) - rankOf(b) || (a.name < b.name ? -1 : 1))
     .slice(0, MAX_NAMED_BY_SET);
+}
+
+/** Returns the row of an application without a change. */
+function settledRowIn(decision: SetDecision): (name: string) => ApplicationRow {
+  const { scene, record = {} } = decision;
+  const closure = closureFor(scene, record);
+  const returning = new Set(decision.record?.returning);
+  return (name) => {
+    const row = { name, ...countsOf(decision, name) };
+    return closure !== undefined &&
+      scene.applications.get(name)?.some((one) => returning.has(nameOf(one))) === true
+      ? {
+          ...row,
+          state: 'Waiting',
+          message: `it returns to its good content when the windows allow: ${closure.why}`,
+        }
+      : { ...row, state: 'Proven' };
+  };
 }
 
 function countsOf(
@@ -35,7 +58,7 @@ function countsOf(
 
 function rowOf(decision: SetDecision, change: Change): ApplicationRow {
   const { scene, record, waiting } = decision;
-  const { name, kind, state, wanted, why, release, goesBack } = change;
+  const { name, kind, state, wanted, why, release, goesBack, hasNewer } = change;
   const gone = wanted.filter(([one]) => !scene.live.has(one)).length;
   const row = {
     name,
@@ -48,7 +71,8 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
     return defined({
       ...row,
       state,
-      message: why,
+      message: hasNewer === true ? `${why ?? ''}; a newer change waits` : why,
+      hasNewer,
       release,
       lastGood: canGoBack ? currentVersion : undefined,
       isHeld: true,
@@ -67,8 +91,14 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
     });
   }
   const { version } = record?.plans[0] ?? {};
-  if (version !== undefined && change.plan === version && courseOf(scene, version) === 'Running')
-    return { ...row, state: 'RollingOut' };
+  const course = version !== undefined && change.plan === version ? courseOf(scene, version) : undefined;
+  if (course === 'Running') return { ...row, state: 'RollingOut' };
+  if (course === 'Outage')
+    return defined({
+      ...row,
+      state: 'Waiting',
+      message: scene.rollout?.status?.pause?.message.slice(0, 1024),
+    });
   return {
     ...row,
     state: 'Waiting',

@@ -25,6 +25,8 @@ export interface Latest {
   origins: ReadonlyMap<string, string>;
   /** That of the first generator with a Git source. */
   commit?: string | undefined;
+  /** Identifies what the generators have read of Clusters. */
+  clusters?: string | undefined;
   /** Paths that a generator cannot read, and that may hold more elements. */
   unread?: readonly string[];
   /** What generators have read from Secrets. No message may quote it. */
@@ -118,6 +120,10 @@ export function isLeftOut({ metadata, spec, status }: Release): boolean {
     metadata.annotations?.[FLEET_HOLD] !== undefined ||
     conditionOf(status?.conditions, 'Ready')?.reason === 'Suspended'
   );
+}
+
+export function isOutOfReach({ status }: Release): boolean {
+  return conditionOf(status?.conditions, 'Ready')?.reason === 'ClusterUnavailable';
 }
 
 /** What a Release says about its present spec. */

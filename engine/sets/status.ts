@@ -122,6 +122,7 @@ function verdictOf(decision: SetDecision, summary: Summary): Verdict {
   const notes = [
     ...waitingText(applications),
     ...heldText(decision, orphaned),
+    ...dependentsText(decision),
     ...graceText(decision),
     ...approval,
   ];
@@ -186,6 +187,15 @@ function heldText({ pruning: { heirs, closure } }: SetDecision, orphaned: readon
     : [
         `no longer generated: ${named(orphaned)}, not deleted before ${before}; delete one that is in the way yourself`,
       ];
+}
+
+function dependentsText({ pruning: { dependents } }: SetDecision): string[] {
+  return firstLines(
+    [...dependents].sort(([a], [b]) => (a < b ? -1 : 1)),
+    NAMED,
+    ([name, others]) =>
+      `${name} is deleted after the Releases that depend on it: ${firstLines(others, NAMED).join(', ')}`,
+  );
 }
 
 function graceText({ pruning: { inGrace }, scene: { set } }: SetDecision): string[] {

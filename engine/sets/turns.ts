@@ -2,15 +2,15 @@ import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { withoutMs } from '../status/unpruned.ts';
 import { dependenciesOf } from '../waves/dependencies.ts';
-import { affectedIn } from './changes.ts';
+import { affectedIn } from './edits.ts';
 import { accountFor, firstWaveOf, wavesOf } from './firstWave.ts';
 import { isProtected, type Pruning } from './prune.ts';
-import { type Change, isHeld, isSameContent, type Ledger } from './record.ts';
+import { type Change, isHeld, isSameContent, type Ledger, namesIn } from './record.ts';
 import { siteOf } from './siblings.ts';
 import { isLeftOut, nameOf, type Scene } from './situation.ts';
 import { API_VERSION } from '../../api/group.ts';
 
-// Chooses the open changes that the next rollout can have (docs/reference/sets.md, "Which changes share a rollout").
+// Chooses the open changes that the next rollout can have (docs/reference/sets.md, "One rollout at a time").
 
 export interface Turn {
   change: Change;
@@ -24,9 +24,25 @@ export interface Turns {
   canary: string[];
   /** Why each of the other open changes waits, by its name. */
   waiting: Map<string, string>;
+  /** The changes whose rollout begins again for the others. */
+  yielding?: readonly Change[];
+  /** When the waiting changes may join the rollout, if nothing else happens (ms). */
+  joinAt?: number;
 }
 
-export function chooseTurns(scene: Scene, ledger: Ledger, pruning: Pruning): Turns {
+interface Choice {
+  pruning: Pruning;
+  /** All other changes wait for the next rollout. */
+  only?: ReadonlySet<Change>;
+  /** If the changes have different first waves, the one that has waited longest decides. Otherwise the earliest wave does. */
+  isOldestFirst?: boolean;
+}
+
+export function chooseTurns(
+  scene: Scene,
+  ledger: Ledger,
+  { pruning, only, isOldestFirst = false }: Choice,
+): Turns {
   const waiting = behindHeld(scene, ledger);
   const isAffected = affectedIn(scene, ledger);
   // A deleted Release that was never good is only known by its labels.
@@ -48,6 +64,10 @@ export function chooseTurns(scene: Scene, ledger: Ledger, pruning: Pruning): Tur
   );
   let candidates = ledger.changes.flatMap((change): Turn[] => {
     if (isHeld(change) || change.kind === 'Install' || waiting.has(change.name)) return [];
+    if (only?.has(change) === false) {
+      waiting.set(change.name, 'it gets the next rollout, when the one that is under way has ended');
+      return [];
+    }
     if (change.kind === 'Deletion')
       return [
         {
@@ -57,7 +77,10 @@ export function chooseTurns(scene: Scene, ledger: Ledger, pruning: Pruning): Tur
           ),
         },
       ];
-    const releases = (scene.applications.get(change.name) ?? []).filter(isAffected);
+    const own = new Set(namesIn(change));
+    const releases = (scene.applications.get(change.name) ?? []).filter(
+      (one) => own.has(nameOf(one)) && isAffected(one),
+    );
     // After a rename, the new Release would fail for as long as the old one has its objects.
     if (releases.some((one) => !scene.live.has(nameOf(one)) && unapproved.has(siteOf(one, scene.spec))))
       waiting.set(change.name, 'it may replace Releases whose deletion needs an approval');
@@ -77,7 +100,10 @@ export function chooseTurns(scene: Scene, ledger: Ledger, pruning: Pruning): Tur
       continue;
     }
     const { canary, proving } = withCanary(scene, ledger, free);
-    due = proving;
+    const sinceOf = (turns: readonly Turn[]): number =>
+      Math.min(...turns.map(({ change }) => change.since ?? 0));
+    const isPassedOver = isOldestFirst && proving.length > 0 && sinceOf(free) < sinceOf(proving);
+    due = isPassedOver ? free.filter((turn) => !proving.includes(turn)) : proving;
     if (proving.length < free.length) continue;
     const chosen = new Set(due.map(({ change }) => change));
     for (const { change } of candidates)
@@ -134,6 +160,15 @@ function deletable(
 ): Turn | string {
   const exists = (one: Release): boolean =>
     [scene.live.get(nameOf(one))].some((live) => live && live.metadata.deletionTimestamp === undefined);
+  // A wave must not wait for a deletion that comes later.
+  const goesWith = (name: string, orphan: Release): boolean =>
+    [scene.live.get(name)].some(
+      (one) =>
+        one !== undefined &&
+        updated.has(name) &&
+        accountFor(scene, one) === accountFor(scene, orphan) &&
+        obstacleTo(one) === undefined,
+    );
   const obstacleTo = (orphan: Release): string | undefined => {
     const name = nameOf(orphan);
     if (!exists(orphan)) return undefined;
@@ -141,6 +176,8 @@ function deletable(
     const end = pruning.inGrace.get(name);
     if (end !== undefined) return `${name} has storage, and its grace lasts until ${withoutMs(end)}`;
     if (pruning.unapproved.has(name)) return 'it needs an approval';
+    const dependent = pruning.dependents.get(name)?.find((one) => !goesWith(one, orphan));
+    if (dependent !== undefined) return `${dependent} depends on ${name}, and is deleted first`;
     const heir = pruning.heirs.get(name)?.find((one) => !updated.has(one));
     return heir && `${heir} may take over objects of ${name}`;
   };
@@ -161,6 +198,7 @@ function behindHeld(scene: Scene, { changes }: Ledger): Map<string, string> {
   const held = contents.filter(isHeld).map(({ name }) => name);
   if (held.length === 0) return waiting;
   const open = contents.filter((change) => !isHeld(change)).map(({ name }) => name);
+  const heldReleases = new Set(contents.filter(isHeld).flatMap(namesIn));
   const releasesOf = (name: string): readonly Release[] => scene.applications.get(name) ?? [];
   const needs = open.flatMap((name) =>
     releasesOf(name)
@@ -171,10 +209,10 @@ function behindHeld(scene: Scene, { changes }: Ledger): Map<string, string> {
   const blocking = new Set(held);
   // The loop also visits what it adds.
   for (const first of blocking)
-    for (const { name } of releasesOf(first).flatMap(
-      ({ metadata }) => dependents.get(`${metadata.namespace ?? ''}/${metadata.name}`) ?? [],
-    )) {
-      if (!blocking.has(name)) waiting.set(name, `it depends on ${first}`);
+    for (const { name } of releasesOf(first)
+      .filter((one) => waiting.has(first) || heldReleases.has(nameOf(one)))
+      .flatMap(({ metadata }) => dependents.get(`${metadata.namespace ?? ''}/${metadata.name}`) ?? [])) {
+      if (name !== first && !waiting.has(name)) waiting.set(name, `it depends on ${first}`);
       blocking.add(name);
     }
   return new Map([...laterStages(scene, { held, open }), ...waiting]);

@@ -6,6 +6,7 @@ import { withLiveCommits } from './lostCommits.ts';
 import { isActive } from '../fleet/state/situation.ts';
 import { isHeld, isSameContent, type Ledger } from './record.ts';
 import { isLeftOut, nameOf, type Scene } from './situation.ts';
+import { closureAt } from '../time/windows.ts';
 
 // What the set writes itself, beside its Fleet. None of it needs a proof: it is good content, or content that the Release has had, or the
 // first wave of an install.
@@ -25,6 +26,7 @@ export function directWrites(scene: Scene, ledger: Ledger, sources: Sources): Re
       one.kind === 'Install' && !isHeld(one) ? installedFirst(scene, one).map(nameOf) : [],
     ),
   );
+  const returning = new Set(closureFor(scene, ledger) === undefined ? ledger.returning : []);
   const { hold } = fleet?.status ?? {};
   const isFleetGoingBack =
     hold !== undefined && (scene.rollout?.status?.state === undefined || isActive(scene.rollout));
@@ -40,6 +42,7 @@ export function directWrites(scene: Scene, ledger: Ledger, sources: Sources): Re
       !isSameContent(release, content);
     if (goingBack.has(name) && !isFleetGoingBack && takes(good)) return give(good);
     if (isFrozen || wanted === undefined) return [];
+    if (returning.has(name) && !isFleetGoingBack && takes(good)) return give(good);
     if (installing.has(name) && (release === undefined || takes(wanted))) return give(wanted);
     if (release === undefined)
       return give(
@@ -48,6 +51,14 @@ export function directWrites(scene: Scene, ledger: Ledger, sources: Sources): Re
     return digestOf(release) === undefined && takes(good) ? give(good) : corrected(scene, release, good);
   };
   return [...new Set([...latest.releases.keys(), ...goingBack])].flatMap(writeFor);
+}
+
+/** The closed window that keeps Releases from returning to their good content. */
+export function closureFor(
+  { spec, now }: Scene,
+  { returning = [] }: Pick<Ledger, 'returning'>,
+): ReturnType<typeof closureAt> {
+  return returning.length === 0 ? undefined : closureAt(spec.windows, now.getTime());
 }
 
 /** The Release with a content, under the name of a revision that has it. In manual mode, it needs a request, as from the Fleet. */

@@ -441,6 +441,10 @@ spec:
                   description: The first members that do not run the version yet, although it is their turn.
                   maxItems: 20
                   x-kubernetes-list-type: atomic
+                outage:
+                  type: string
+                  description: "Only in a set: a member whose Cluster does not answer, if the rollout waits for nothing else."
+                  maxLength: 317
                 lastAction:
                   type: string
                   description: The last FleetAction that changed this rollout.

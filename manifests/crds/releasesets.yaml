@@ -1070,7 +1070,10 @@ spec:
                         maxLength: 253
                       isHeld:
                         type: boolean
-                        description: If true, it stays as it is until it changes, or until a user decides about it.
+                        description: If true, it stays as it is until it is fixed, or until a user decides about it.
+                      hasNewer:
+                        type: boolean
+                        description: The source has changed it since it was held, and that has not ended the hold.
                       lastGood:
                         type: string
                         description: The revision to which it can go back.

@@ -12,6 +12,7 @@ import type { WhyRequest } from '../../client/why/readWhy.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 import { field, joinSections, type Page, paragraph, section } from '../../client/lines/page.ts';
 import { verdict } from './pages.ts';
+import { deletionOf } from '../../engine/sets/record.ts';
 
 const NAMED = 20;
 /** Reading the pods of a Release takes several requests. */
@@ -82,15 +83,27 @@ function notReadyLines(state: SetWhy, page: Page): string[] {
   ];
 }
 
+function headingOf({ state, hasNewer }: ApplicationRow): string {
+  return `${state === 'Failed' ? 'has failed' : 'is stopped'}${hasNewer === true ? ', and a newer change waits' : ''}`;
+}
+
+function adviceFor({ name, state, release }: ApplicationRow): string {
+  if (name.startsWith(deletionOf(''))) return 'Revert the removal, or decide:';
+  return state === 'Failed' && release !== undefined
+    ? `Push a fix that changes ${release} and each other Release with the same fault, revert all of the change, or decide:`
+    : `Push a commit that changes each of its held Releases and no other application, revert all of the change, or decide:`;
+}
+
 function heldLines({ set }: SetState, page: Page): string[] {
   const wide = { ...page, width: Infinity };
   const linesOf = (row: ApplicationRow): string[] => {
     const { on, back } = waysOut(set.metadata, row);
-    return section(
-      page,
-      `${row.name} ${row.state === 'Failed' ? 'has failed' : 'is stopped'}: correct or revert it in the source, or decide`,
-      [...field(wide, 'Try again', on), ...field(wide, 'Go back', back)],
-    );
+    const label = row.state === 'Failed' && row.hasNewer !== true ? 'Try again' : 'Roll it out';
+    return section(page, `${row.name} ${headingOf(row)}`, [
+      ...paragraph(page, adviceFor(row)),
+      ...field(wide, label, on),
+      ...field(wide, 'Go back', back),
+    ]);
   };
   return joinSections(
     (set.status?.applications ?? [])

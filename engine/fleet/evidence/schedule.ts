@@ -202,7 +202,7 @@ export function scheduleAll(updates: readonly Update[], schedule: Schedule): rea
 
 /** An expedited rollout does not wait for members that were not ready before, with another version. */
 function exemptionOf(member: Member, { rollout, gating }: Schedule): FleetWaveMember['exempt'] {
-  if (member.version === rollout.spec.version) return undefined;
+  if (member.version === rollout.spec.version || member.inSet?.isUnproven === true) return undefined;
   if (!isMeasured(member, gating)) return 'Unmeasured';
   return fixedBreach(member, gating.signals) === undefined ? undefined : 'Unhealthy';
 }
@@ -287,7 +287,8 @@ export function begun(
   if (!isMeasured(member, gating))
     return mayBeUnmeasured || needsVersion(update) ? { ...fresh, exempt: 'Unmeasured' } : undefined;
   const measured = { ...fresh, ...baselineOf(member, gating, memory), ...(control && { control }) };
-  if (fixedBreach(member, signals) === undefined) return measured;
+  // Rollouts of other applications may have come between, so only its set knows what has broken it.
+  if (fixedBreach(member, signals) === undefined || member.inSet?.isUnproven === true) return measured;
   const mustWait =
     completed.includes(member.version ?? '') && !needsVersion(update) && !isLongUnwell(memory, member, upMs);
   return mustWait ? undefined : { ...measured, exempt: 'Unhealthy' };

@@ -4,10 +4,10 @@ import { MAX_COMPLETED_VERSIONS } from '../../../api/limits.ts';
 
 /** The versions that a Fleet has completed, with that of its last rollout. */
 export function completedVersions(
-  { status = {} }: Fleet,
+  { fleet: { status = {} }, ofSet }: { fleet: Fleet; ofSet?: { isPartial: boolean } | undefined },
   rollout: FleetRollout | undefined,
 ): Pick<FleetStatus, 'currentVersion' | 'completedVersions'> {
-  if (rollout?.status?.state !== 'Completed') return {};
+  if (rollout?.status?.state !== 'Completed' || ofSet?.isPartial === true) return {};
   const { version } = rollout.spec;
   const others = (status.completedVersions ?? []).filter((known) => known !== version);
   return {

@@ -31,7 +31,7 @@ export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'
   /** Among the members of a set, only one of the same application proves a change. */
   application: string | undefined;
   /** Only for a member of a set. */
-  inSet?: Pick<InSet, 'standIn' | 'isFirst' | 'isRetried'> | undefined;
+  inSet?: Pick<InSet, 'standIn' | 'isFirst' | 'isRetried' | 'isUnproven'> | undefined;
   region: string | undefined;
   usage: number;
   labels: Readonly<Record<string, string>>;
@@ -78,6 +78,8 @@ export interface InSet {
   isFirst?: boolean;
   /** It is synced again although it has the revision. */
   isRetried?: boolean;
+  /** What it has is not its good content. */
+  isUnproven?: boolean;
 }
 
 /** Reading thousands of objects at each tick takes long, and few of them change in between. */
@@ -103,6 +105,7 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
     before.uid === now.uid &&
     before.isFirst === now.isFirst &&
     before.isRetried === now.isRetried &&
+    before.isUnproven === now.isUnproven &&
     before.isReachable === now.isReachable &&
     before.sample?.report === now.sample?.report &&
     before.sample?.seenMs === now.sample?.seenMs &&

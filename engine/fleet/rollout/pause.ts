@@ -7,10 +7,13 @@ import type { Failing } from '../evidence/gate.ts';
 import { type Look, soakMsOf, type StatusChange } from './look.ts';
 import { ailingOf } from '../evidence/schedule.ts';
 import { problemOf } from '../evidence/observe.ts';
-import { isDue, isLive, type LiveUpdate } from '../members/updates.ts';
+import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
 import { storeKey } from '../../../api/object.ts';
 import type { FleetRolloutStatus, FleetRollout } from '../../../api/fleet/rollout.ts';
 import { isProven } from '../evidence/canary.ts';
+import { OUTAGE, outageText } from '../state/outage.ts';
+import type { Situation } from '../state/situation.ts';
+import { outageIn } from './outage.ts';
 
 type Pause = NonNullable<FleetRolloutStatus['pause']>;
 type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
@@ -51,13 +54,21 @@ function ofDowngrade(later: readonly LiveUpdate[], { rollout }: Look): Reason | 
 }
 
 /** Taking a failing member out of the gate is no evidence for the version. The budgets still hold for it. */
-function ofLost({ gate, behind, schedule: { attempt, wave, spec }, rollout }: Look): Reason | undefined {
+function ofLost({
+  gate,
+  behind,
+  schedule: { attempt, wave, spec },
+  rollout,
+  situation,
+}: Look): Reason | undefined {
   // A canary has only recovered when a wave has held the gate with it.
   const hasFailed = ({ failedIn, lapse }: LiveUpdate['record']): boolean =>
     failedIn === attempt || (lapse?.attempt === attempt && lapse.wave === wave);
   const lost = gate.updates.filter(
     (update) =>
-      hasFailed(update.record) && (!isLive(update) || update.member.isEmpty || isSetBack(update, rollout)),
+      hasFailed(update.record) &&
+      !hasLeft(update, situation) &&
+      (!isLive(update) || update.member.isEmpty || isSetBack(update, rollout)),
   );
   const [first] = lost;
   if (first === undefined) return undefined;
@@ -71,6 +82,11 @@ function ofLost({ gate, behind, schedule: { attempt, wave, spec }, rollout }: Lo
     member === undefined ? 'gone' : (member.skippedBy ?? (member.isEmpty ? 'without pods' : 'set back'));
   const why = `${storeKey(record)} did not pass the gate with ${rollout.spec.version}, and is now ${how}: go back if the version is the cause, or else resume`;
   return { ...inconclusive(why), member: storeKey(record) };
+}
+
+/** Its set has taken its application out of the rollout. Each of the others has its own proof. */
+function hasLeft({ record }: Update, { ofSet }: Situation): boolean {
+  return ofSet?.hasLeft(record.name) === true;
 }
 
 function isSetBack({ record, member }: LiveUpdate, { spec }: FleetRollout): boolean {
@@ -127,6 +143,8 @@ export function isPastDeadline(look: Look): boolean {
 export function ofDeadline(look: Look): Reason {
   const { status, gate, live, schedule, canary } = look;
   const within = `within ${waveDeadlineOf(look)}`;
+  const away = outageIn(look);
+  if (away !== undefined) return { ...placeOf(away), signal: OUTAGE, message: outageText(away.member.key) };
   const waited = status.waiting?.message ?? 'nothing was measured';
   if (status.step === 'Waiting')
     return beforeWave(look) ?? inconclusive(lostProof(look) ?? `${within}, ${waited}`);
@@ -136,7 +154,8 @@ export function ofDeadline(look: Look): Reason {
     const outage = failing.verdict.is === 'unmeasured' ? look.situation.unanswered : undefined;
     return { ...breachOf(failing), message: outage === undefined ? message : `${message}: ${outage}` };
   }
-  const late = live.find(({ wave, record }) => wave <= schedule.wave && record.state !== 'Converged');
+  const open = live.filter(({ wave, record }) => wave <= schedule.wave && record.state !== 'Converged');
+  const late = (look.situation.ofSet && open.find(({ member }) => member.isReachable)) ?? open[0];
   if (late !== undefined)
     return {
       ...placeOf(late),

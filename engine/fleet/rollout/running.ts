@@ -11,7 +11,8 @@ import { scheduleBack } from '../evidence/outOfTurn.ts';
 import { isRetry, isUnreached } from '../state/write.ts';
 import { closedWindow } from '../state/holds.ts';
 import { endAdopted, expedite, STEPS } from './steps.ts';
-import type { Step } from './wave.ts';
+import { held, type Step } from './wave.ts';
+import { afterOutage } from './outage.ts';
 import type { Update } from '../members/updates.ts';
 import { mayStoreLater, writesFor } from './storing.ts';
 import { statusAfter } from './summary.ts';
@@ -67,7 +68,8 @@ function isIrreversible(
 /** A paused rollout takes no step. No member is updated during a pause or outside of the time windows of the Fleet. */
 function takeStep(look: Look): Step {
   const { status, clock, gate, rollout } = look;
-  if (status.state === 'Paused') return { updates: cancelUnsent(gate.updates, rollout), status: {} };
+  if (status.state === 'Paused')
+    return { updates: cancelUnsent(gate.updates, rollout), status: afterOutage(look) };
   const { updates = gate.updates, status: change } = endAdopted(look) ?? nextStep(look);
   return {
     updates: closedWindow(look.situation, rollout) === undefined ? updates : cancelUnsent(updates, rollout),
@@ -78,6 +80,7 @@ function takeStep(look: Look): Step {
 /** A reason to pause comes first. An expedited rollout skips the steps of its waves. */
 function nextStep(look: Look): Step {
   const { status, rollout, gate, hold, schedule } = look;
+  if (look.situation.ofSet?.isOver === true && hold !== undefined) return held(look, hold);
   const reason = reasonToPause(look);
   if (reason !== undefined) return { status: { ...paused(look, reason), ...idleWaveOf(look, reason) } };
   const early = earlyStep(look);

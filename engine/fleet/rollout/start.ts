@@ -9,7 +9,7 @@ import { nextName, numberOf } from './names.ts';
 import { withReady } from './summary.ts';
 import { stoppedBefore } from '../state/checkpoint.ts';
 import { statusWrites } from '../state/news.ts';
-import type { Situation, Write } from '../state/situation.ts';
+import { deciderOf, type Situation, type Write } from '../state/situation.ts';
 import { isCarried, partsOf, updatesOf } from '../members/updates.ts';
 import type { PlannedWave } from '../members/waves.ts';
 import { firstCanary } from '../evidence/canary.ts';
@@ -107,8 +107,12 @@ function started(
     (ofSet?.isIdle === true ||
       (!updates.some(({ record }) => record.mustRecover === true || isCarried(record)) &&
         members.every((member) => runs(member, version) && (member.isEmpty || isWell(member)))));
-  const { skipCanary, expedite, mayBypass } =
-    actions.find(({ metadata }) => metadata.name === lastAction)?.spec ?? {};
+  const decider = deciderOf(
+    { actions, ofSet },
+    version,
+    actions.find(({ metadata }) => metadata.name === lastAction),
+  );
+  const { skipCanary, expedite, mayBypass } = decider?.spec ?? {};
   const none = { failed: 0, exempt: 0, failing: 0 };
   const converged = rollout.spec.waves.map(({ number, members: all }) => ({
     number,
@@ -116,7 +120,7 @@ function started(
     converged: all,
     ...none,
   }));
-  const skipped = skipCanary === true && lastAction !== undefined && { skippedBy: lastAction };
+  const skipped = skipCanary === true && decider !== undefined && { skippedBy: decider.metadata.name };
   const status: FleetRolloutStatus = {
     state: isDone ? 'Completed' : 'Running',
     mode,

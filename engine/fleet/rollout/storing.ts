@@ -42,8 +42,19 @@ export function mayStoreLater(
 
 /** What is always stored at once. */
 function urgentParts(status: FleetRolloutStatus = {}): unknown[] {
-  const { state, mode, attempt, wave, step, waiting, pause, clock, canary } = status;
-  return [state, mode, attempt, wave, step, pause, canary, waiting?.for, clock?.healthyFrom !== undefined];
+  const { state, mode, attempt, wave, step, waiting, pause, clock, canary, outage } = status;
+  return [
+    outage,
+    state,
+    mode,
+    attempt,
+    wave,
+    step,
+    pause,
+    canary,
+    waiting?.for,
+    clock?.healthyFrom !== undefined,
+  ];
 }
 
 /** Writes the changed records of members (FleetWaves), and then the status. Each such write also stores the clock. */

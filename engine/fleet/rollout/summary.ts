@@ -13,6 +13,8 @@ import { lateMembers, whyUnjudged } from './late.ts';
 import { isLive, type Update } from '../members/updates.ts';
 import { runs } from '../members/member.ts';
 import { EXCEPT_FOR } from '../../../api/storedPhrases.ts';
+import { isOutage } from '../state/outage.ts';
+import { outageIn } from './outage.ts';
 
 export function statusAfter(
   look: Look,
@@ -28,9 +30,22 @@ export function statusAfter(
       look.live.some(({ member }) => signal.of(member) !== undefined),
     ).length,
     late: change.endedAt === undefined ? lateMembers({ ...look, live: updates.filter(isLive) }) : undefined,
+    outage: outageAfter(look, { ...status, ...change }, updates),
     failing: listFailing(gate.failing, status, timestamp(situation.now)),
   });
   return withReady(rollout, next, situation.now);
+}
+
+const WAITS_FOR_MEMBERS: ReadonlySet<string> = new Set(['Measurement', 'Update', 'Gate']);
+
+function outageAfter(
+  look: Look,
+  { state, pause, waiting }: StatusChange,
+  updates: readonly Update[],
+): string | undefined {
+  if (state === 'Paused') return isOutage(pause) ? pause?.member : undefined;
+  const isWaiting = look.situation.ofSet !== undefined && WAITS_FOR_MEMBERS.has(waiting?.for ?? '');
+  return isWaiting ? outageIn({ ...look, live: updates.filter(isLive) })?.member.key : undefined;
 }
 
 /** The status with the condition that says the same as its state. */

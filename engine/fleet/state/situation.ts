@@ -66,6 +66,13 @@ export interface OfSet {
   base: string | undefined;
   /** The wanted version has only good content, so it counts as completed before. */
   isGood: boolean;
+  /** Applications have left its rollout, so it does not count as completed afterwards. */
+  isPartial: boolean;
+  hasLeft: (member: string) => boolean;
+  /** The set is about to want another version. */
+  isOver: boolean;
+  /** The set's latest version, and the FleetAction that has expedited its changes before it was made. */
+  expedited: { version: string; action: string } | undefined;
   /** It changes no Release. */
   isIdle: boolean;
   /** Why no member may be written now. */
@@ -149,4 +156,17 @@ export function currentRollout({
 
 export function isActive({ status }: FleetRollout): boolean {
   return status?.state === 'Running' || status?.state === 'Paused';
+}
+
+/** The action that says how the rollout of a version is expedited. For a set, that can be an earlier one than the edit of the version. */
+export function deciderOf(
+  { actions, ofSet }: Pick<Situation, 'actions' | 'ofSet'>,
+  version: string,
+  action: FleetAction | undefined,
+): FleetAction | undefined {
+  const isCarried = action?.spec.verb === 'Edit' && ofSet?.expedited?.version === version;
+  const earlier = isCarried
+    ? actions.find(({ metadata }) => metadata.name === ofSet.expedited?.action)
+    : undefined;
+  return earlier === undefined ? action : { ...earlier, spec: { ...earlier.spec, expedite: true } };
 }

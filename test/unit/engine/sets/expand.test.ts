@@ -161,3 +161,21 @@ test('Admission warns that a set cannot wait for another Fleet', async () => {
   const { warnings } = await reviewSet(setOf({ fleet: { requires: [{ fleet: 'staging' }] } }));
   expect(warnings).toContainEqual(expect.stringMatching(/^spec.fleet.requires: /));
 });
+
+test.each([
+  [{ fleet: {} }, '<< app.name >>', true],
+  [{ fleet: {} }, 'shop', false],
+  [{ fleet: {}, application: 'app.name' }, '<< app.name >>', false],
+  [{}, '<< app.name >>', false],
+])(
+  'Admission warns that the set %j with the path %s has to guess its applications: %s',
+  async (spec, path, warns) => {
+    const { problems, warnings } = await reviewSet(
+      setOf(spec, { spec: { source: { inline: '' }, content: { path } } }),
+    );
+    expect([problems, warnings.some((one) => one.startsWith('spec.application is not set'))]).toEqual([
+      [],
+      warns,
+    ]);
+  },
+);

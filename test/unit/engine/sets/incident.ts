@@ -219,8 +219,16 @@ class Incident implements Truth {
     if (world.server?.state === 'Paused' && world.server.rollout.status?.pause?.by === 'Operator')
       this.#resume({});
     this.#template = 'good-last';
-    this.steps.push(`${world.nowMs / 1000}s ${this.#commit(['web'], 'good')} ${this.#commit(['db'], 'bad')}`);
     await this.#expand();
+    this.#run(0);
+    for (const [app, kind] of [
+      ['db', 'bad'],
+      ['web', 'good'],
+    ] as const) {
+      this.steps.push(`${world.nowMs / 1000}s ${this.#commit([app], kind)}`);
+      await this.#expand();
+      this.#run(0);
+    }
     const own = [...this.generated].filter(([name]) => name.startsWith('web.'));
     const hasArrived = () =>
       own.every(([name, content]) =>
@@ -234,9 +242,12 @@ class Incident implements Truth {
     const { world } = this;
     this.steps.push(`${world.nowMs / 1000}s all is fixed`);
     this.#remove('db');
-    const isBroken = (app: string) => !this.#head[app]?.startsWith('good');
-    this.#commit(Object.keys(this.#head).filter(isBroken), 'good');
-    await this.#expand();
+    // What is stopped needs a commit of its own.
+    for (const app of ['', ...Object.keys(this.#head).filter((name) => name !== 'web')]) {
+      this.#commit(app === '' ? [] : [app], 'good');
+      await this.#expand();
+      this.#run(0);
+    }
     const isReady = () =>
       world.set.status?.conditions?.[0]?.status === 'True' && world.releases.size === this.generated.size;
     // No commit changes a deletion that was stopped.

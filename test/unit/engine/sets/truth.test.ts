@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { repeats, SEED } from '../../../support/size.ts';
 import { play } from './incident.ts';
+import { playWeek } from './week.ts';
 
 const RUNS = repeats({ short: 12, long: 500 });
 /** Each has a rare order of steps. */
@@ -10,6 +11,14 @@ test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + ru
   'no bad revision passes the canary, and nothing is deleted against the rules: incident %i',
   async (seed) => {
     const { findings, steps } = await play(seed);
+    expect(findings, steps.join('\n')).toEqual([]);
+  },
+);
+
+test.each(Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run))(
+  'an edit is not a fix, and a good change arrives beside all others: week %i',
+  async (seed) => {
+    const { findings, steps } = await playWeek(seed);
     expect(findings, steps.join('\n')).toEqual([]);
   },
 );

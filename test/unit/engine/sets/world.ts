@@ -27,6 +27,8 @@ const NOTHING = {
 export interface Watcher {
   /** Whether the pods of a Release with this spec crash. */
   crashes: (release: Release) => boolean;
+  /** Why it applies nothing. */
+  obstacleTo?: (release: Release) => 'ClusterUnavailable' | 'OwnershipConflict' | undefined;
   onWrite: (before: Release | undefined, after: Release) => void;
   onDelete: (release: Release) => void;
   onStatus: (set: ReleaseSet) => void;
@@ -118,7 +120,7 @@ export class SetWorld {
 
   #inputs(): unknown[] {
     const { set, server, releases } = this;
-    const { state, pause, canary } = (server && currentRollout(server))?.status ?? {};
+    const { state, pause, canary, waiting, outage } = (server && currentRollout(server))?.status ?? {};
     const {
       conditions = [],
       version,
@@ -137,6 +139,8 @@ export class SetWorld {
       state,
       pause,
       canary,
+      waiting?.for,
+      outage,
     ];
     const actions = server?.list<FleetAction>('FleetAction').map(({ status }) => status?.result);
     const { prunes, revision } = set.status ?? {};
@@ -221,8 +225,27 @@ export class SetWorld {
     const { generation: observedGeneration = 0, annotations = {}, name } = release.metadata;
     const { id } = JSON.parse(annotations[SYNC] ?? '{}') as { id?: string };
     const { status } = release;
-    if (status?.observedGeneration === observedGeneration && status.sync?.recent?.[0]?.id === id) return;
+    const obstacle = this.watcher.obstacleTo?.(release);
+    const isSeen = status?.observedGeneration === observedGeneration;
+    const [{ status: isApplied, reason: before } = { status: 'True' }] = status?.conditions ?? [];
+    if (isSeen && obstacle !== undefined && obstacle === before) return;
+    if (isSeen && obstacle === undefined && isApplied === 'True' && status.sync?.recent?.[0]?.id === id)
+      return;
     const at = new Date(START + this.nowMs).toISOString();
+    if (obstacle !== undefined) {
+      const tried = obstacle === 'OwnershipConflict' && { lastAttempted: { renderRef: 'sha256:0', at } };
+      const blocked = { status: 'False' as const, reason: obstacle, message: '', lastTransitionTime: at };
+      const conditions = (['Applied', 'Ready'] as const).map((type) => ({
+        type,
+        observedGeneration,
+        ...blocked,
+      }));
+      this.releases.set(name, {
+        ...release,
+        status: { ...status, ...tried, observedGeneration, conditions },
+      });
+      return;
+    }
     const isPinned = release.spec.pin !== undefined;
     const [health, reason] =
       !isPinned && this.watcher.crashes(release)
@@ -261,13 +284,14 @@ class Server extends FleetServer {
   }
 
   protected observeMembers(): Member[] {
-    const { set, record, store, releases } = this.#world;
+    const { set, record, store, releases, watcher } = this.#world;
     this.#view = record && viewOf(this.fleet, releases, { set, record, revisions: store });
     if (this.#view === undefined) throw new Error('the revision of the Fleet is not stored');
     this.surroundings = { ofSet: this.#view.ofSet };
-    return Array.from(this.#view.affected, ([release, place]) =>
-      memberOf(release, this.fleet.spec, { ...NOTHING, ...place }),
-    );
+    return Array.from(this.#view.affected, ([release, place]) => {
+      const isReachable = watcher.obstacleTo?.(release as Release) !== 'ClusterUnavailable';
+      return memberOf(release, this.fleet.spec, { ...NOTHING, isReachable, ...place });
+    });
   }
 
   protected updateMember({ name }: Member, change: MemberChange): void {

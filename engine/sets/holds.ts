@@ -1,0 +1,181 @@
+import type { Release } from '../../api/release.ts';
+import { firstLines } from '../../api/text.ts';
+import { digestOf } from '../revisions/revision.ts';
+import type { Edits } from './edits.ts';
+import { accountFor, firstWaveOf } from './firstWave.ts';
+import { type Change, digestsOf, isSameContent, type Ledger, MAX_WHY, namesIn } from './record.ts';
+import { isOutOfReach, nameOf, outcomeOf, type Scene } from './situation.ts';
+
+// Decides which edits end a hold, and for which Releases (docs/reference/sets.md, "Failed content" and "Stopped content").
+
+export interface Tracking {
+  scene: Scene;
+  ledger: Ledger;
+  edits: Edits;
+  isAffected: (wanted: Release) => boolean;
+}
+
+const NAMED = 3;
+
+/** Notes what a change holds, before the latest expansion is taken into it. @param culprits the Releases that have failed, if that is known */
+export function withHold(tracking: Tracking, change: Change, culprits?: readonly string[]): Change {
+  if (change.held !== undefined) return change;
+  const { scene, ledger } = tracking;
+  const failed =
+    change.state === 'Failed' ? liveDigests(scene, culprits ?? failedIn(tracking, change)) : undefined;
+  return { ...change, held: notGood(ledger, change.wanted), failed };
+}
+
+/**
+ * A held change after the latest expansion. The Releases that it no longer has are free.
+ * @param own its generated Releases
+ * @returns undefined if nothing of it stays held
+ */
+export function afterEdits(tracking: Tracking, given: Change, own: readonly Release[]): Change | undefined {
+  const { scene, ledger, edits, isAffected } = tracking;
+  const { held = [], failed = [] } = given;
+  const added = digestsOf(own.filter((one) => edits.added.has(nameOf(one)) && isAffected(one)));
+  const wanted = [...new Map([...given.wanted, ...digestsOf(own)])];
+  const change = { ...given, wanted, held: [...new Map([...added, ...held])] };
+  const isChanged = (one: Release): boolean => edits.changed.has(nameOf(one));
+  const pending = own.filter(isAffected);
+
+  const failedNames = new Set(namesIn({ wanted: failed }));
+  const culprits = own.filter((one) => failedNames.has(nameOf(one)));
+  const repaired = culprits.filter(isChanged);
+  if (repaired.length > 0) {
+    const isFix = repaired.some((one) => !isGood(ledger, one));
+    const ahead = isFix ? canaryAheadOf(scene, given, { repaired, pending }) : new Set();
+    const rest = pending.filter((one) => !isFix || !(isChanged(one) || ahead.has(one)));
+    const deed = isFix ? 'the fix of' : 'the revert of';
+    return stoppedFor(change, rest, `${deed} ${listOf(repaired)} proves nothing for ${listOf(rest)}`);
+  }
+  if (culprits.length === 0 && isNewVersion(tracking, change, pending)) {
+    const rest = pending.filter((one) => !isChanged(one) && !edits.added.has(nameOf(one)));
+    return stoppedFor(change, rest, `its new version does not change ${listOf(rest)}`);
+  }
+  if (pending.length === 0 && !sparesOrphan(scene, change)) return undefined;
+  const digests = new Map(change.held);
+  return {
+    ...change,
+    hasNewer: pending.some((one) => digests.get(nameOf(one)) !== digestOf(one)) || undefined,
+  };
+}
+
+/**
+ * The hold that the latest expansion puts on an open change, before any deadline: it edits a Release in which the change is not well, or
+ * takes back one that had it or was to prove it.
+ * @returns undefined if it does neither
+ */
+export function holdOfEdit(tracking: Tracking, change: Change, own: readonly Release[]): Change | undefined {
+  const { scene, ledger, edits } = tracking;
+  const canary = new Set(change.canary);
+  const isUnwell = unwellIn(tracking, change);
+  const returning = new Set(edits.returning.filter((name) => edits.changed.has(name)));
+  const isTakenBack = (one: Release): boolean =>
+    isGood(ledger, one) && (canary.has(accountFor(scene, one)) || returning.has(nameOf(one)));
+  const edited = own.filter((one) => edits.changed.has(nameOf(one)));
+  const culprits = edited.filter((one) => isUnwell(nameOf(one)) || isTakenBack(one));
+  if (culprits.length === 0) return undefined;
+  // Nothing has failed yet, so those that run it well go on.
+  const wanted = change.wanted.filter(
+    ([name, digest]) =>
+      edits.changed.has(name) || isUnwell(name) || digestOf(scene.live.get(name)) !== digest,
+  );
+  return withHold(tracking, { ...change, state: 'Failed', wanted }, culprits.map(nameOf));
+}
+
+/** A fix in a later wave does not pass the canary by. */
+function canaryAheadOf(
+  scene: Scene,
+  { canary }: Change,
+  { repaired, pending }: Record<'repaired' | 'pending', readonly Release[]>,
+): Set<Release> {
+  const before = new Set(canary ?? repaired.map((one) => accountFor(scene, one)));
+  const accounts = new Set(firstWaveOf(scene, pending, (one) => before.has(accountFor(scene, one))));
+  const isFirst = (one: Release): boolean => accounts.has(accountFor(scene, one));
+  return new Set(repaired.some(isFirst) ? [] : pending.filter(isFirst));
+}
+
+/** It changes each stopped Release, to something else than was stopped, and no other application. */
+function isNewVersion(
+  { edits }: Tracking,
+  { name, held = [] }: Change,
+  pending: readonly Release[],
+): boolean {
+  const digests = new Map(held);
+  const stopped = pending.filter((one) => digests.has(nameOf(one)));
+  const isNew = (one: Release): boolean =>
+    edits.changed.has(nameOf(one)) && digests.get(nameOf(one)) !== digestOf(one);
+  return edits.versionOf === name && (stopped.length > 0 ? stopped.every(isNew) : pending.some(isNew));
+}
+
+function stoppedFor(
+  { name, since, inherits }: Change,
+  rest: readonly Release[],
+  why: string,
+): Change | undefined {
+  const wanted = digestsOf(rest);
+  return rest.length === 0
+    ? undefined
+    : {
+        name,
+        kind: 'Content',
+        state: 'Stopped',
+        wanted,
+        held: wanted,
+        why: why.slice(0, MAX_WHY),
+        since,
+        inherits,
+      };
+}
+
+/** A Release that is left out for a while must not come back to the content that it was spared. */
+function sparesOrphan({ latest, live }: Scene, { held = [] }: Change): boolean {
+  return held.some(
+    ([name, digest]) => !latest.releases.has(name) && live.has(name) && digestOf(live.get(name)) !== digest,
+  );
+}
+
+/** The Releases in which a change has failed. If none stands out, those are all that have it. */
+function failedIn(tracking: Tracking, change: Change): string[] {
+  const { scene, ledger } = tracking;
+  const isUnwell = unwellIn(tracking, change);
+  const unwell = namesIn(change).filter((name) => name === change.release || isUnwell(name));
+  const tried = notGood(ledger, change.wanted).filter(
+    ([name, digest]) => digestOf(scene.live.get(name)) === digest,
+  );
+  return unwell.length > 0 ? unwell : namesIn({ wanted: tried });
+}
+
+/** Returns whether a Release has content that is not good, and is not ready with it, fails the gate, or has failed with it before. */
+function unwellIn(
+  { scene: { live, rollout }, ledger }: Tracking,
+  { failed }: Change,
+): (name: string) => boolean {
+  const before = new Map(failed);
+  const { failing = [], lastFailed } = rollout?.status ?? {};
+  const atGate = new Set([...failing, lastFailed].map((one) => one?.member.split('/')[1]));
+  return (name) => {
+    const release = live.get(name);
+    if (release === undefined || isSameContent(release, ledger.good.get(name))) return false;
+    if (before.has(name) && before.get(name) === digestOf(release)) return true;
+    return atGate.has(name) || (outcomeOf(release) !== 'ready' && !isOutOfReach(release));
+  };
+}
+
+function liveDigests({ live }: Scene, names: readonly string[]): Change['wanted'] {
+  return names.map((name) => [name, digestOf(live.get(name)) ?? '']);
+}
+
+function isGood({ good }: Ledger, wanted: Release): boolean {
+  return isSameContent(wanted, good.get(nameOf(wanted)));
+}
+
+function notGood({ good }: Ledger, wanted: Change['wanted']): Change['wanted'] {
+  return wanted.filter(([name, digest]) => digestOf(good.get(name)) !== digest);
+}
+
+function listOf(releases: readonly Release[]): string {
+  return firstLines(releases.map(nameOf), NAMED).join(', ');
+}

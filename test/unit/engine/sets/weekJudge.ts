@@ -1,0 +1,133 @@
+// Checks the bold promises of docs/reference/sets.md, "With a Fleet". It knows the repository, the users and the specs of the Releases.
+import type { Release } from '../../../../api/release.ts';
+import type { ReleaseSet } from '../../../../api/set.ts';
+import { partsOf } from './judge.ts';
+import type { Content, Repository } from './repository.ts';
+import type { SetWorld } from './world.ts';
+
+/** An image that some Releases must not get until somebody decides about it. */
+interface Lock {
+  image: string;
+  names: Set<string>;
+  why: 'has failed in another Release' | 'a user has stopped';
+}
+
+export class WeekJudge {
+  readonly findings: string[] = [];
+  /** Applications that have had a crashing Release, or whose rollout a user has stopped. */
+  readonly troubled = new Set<string>();
+  /** Whether a window forbids all changes. */
+  isClosed = false;
+  readonly #world: SetWorld;
+  readonly #repository: Repository;
+  #wanted = new Map<string, Content>();
+  #locks: Lock[] = [];
+  /** What each Release had when its application was last shown as proven, if nothing has been decided since. */
+  readonly #good = new Map<string, string>();
+  /** The images that Git has wanted in the canary and in another Release at once, as `RELEASE IMAGE`. */
+  readonly #guarded = new Set<string>();
+
+  constructor(world: SetWorld, repository: Repository) {
+    this.#world = world;
+    this.#repository = repository;
+  }
+
+  find(what: string): void {
+    this.findings.push(`${this.#world.nowMs / 1000}s: ${what}`);
+  }
+
+  runs(name: string): Content | undefined {
+    const release = this.#world.releases.get(name);
+    return release && this.#repository.contentOf(release);
+  }
+
+  /** Call this before the set sees a change. @returns the Releases that it takes back to their good content */
+  changed(by: 'commit' | 'cluster'): string[] {
+    const [before, wanted] = [this.#wanted, this.#repository.wanted];
+    this.#wanted = wanted;
+    const names = [...new Set([...before.keys(), ...wanted.keys()])];
+    const changed = new Set(names.filter((name) => before.get(name)?.text !== wanted.get(name)?.text));
+    const isOwn = by === 'commit' && new Set(changed.values().map(applicationOf)).size === 1;
+    for (const lock of this.#locks)
+      for (const name of lock.names) if (wanted.get(name)?.image !== lock.image) lock.names.delete(name);
+    this.#locks = this.#locks.filter((lock) => !lock.names.isSubsetOf(isOwn ? changed : new Set()));
+    const returned = [...changed].filter(
+      (name) => wanted.has(name) && wanted.get(name)?.text === this.#good.get(name),
+    );
+    for (const name of changed) {
+      const { image = '' } = this.runs(name) ?? {};
+      if (!image.startsWith('bad') || before.get(name)?.image !== image) continue;
+      if (!wanted.has(name) || wanted.get(name)?.image === image) continue;
+      const others = this.#awaiting(image).filter((one) => !changed.has(one));
+      this.#locks.push({ image, names: new Set(others), why: 'has failed in another Release' });
+    }
+    this.#guarded.clear();
+    for (const [name, { image }] of wanted)
+      if (wanted.get(`${applicationOf(name)}.staging`)?.image === image)
+        this.#guarded.add(`${name} ${image}`);
+    return returned;
+  }
+
+  /** A user has stopped an image that has not completed its rollout, or has gone back from it. */
+  stopped(image: string, { goesBack }: { goesBack: boolean }): void {
+    const all = [...this.#wanted].flatMap(([name, one]) => (one.image === image ? name : []));
+    this.#locks.push({
+      image,
+      names: new Set(goesBack ? all : this.#awaiting(image)),
+      why: 'a user has stopped',
+    });
+    if (goesBack) for (const name of this.#good.keys()) this.#good.delete(name);
+  }
+
+  resumed(application: string): void {
+    this.#locks = this.#locks.filter(
+      ({ names }) => ![...names].some((one) => applicationOf(one) === application),
+    );
+  }
+
+  written(before: Release | undefined, after: Release): void {
+    const { name } = after.metadata;
+    const { image, text } = this.#repository.contentOf(after);
+    const had = before && this.#repository.contentOf(before);
+    if (image.startsWith('bad')) this.troubled.add(applicationOf(name));
+    if (this.isClosed && had?.text !== text) this.find(`${name} was changed during a freeze`);
+    if (had?.image === image) return;
+    const lock = this.#locks.find((one) => one.image === image && one.names.has(name));
+    if (lock !== undefined) this.find(`${name} has got ${image}, which ${lock.why}`);
+    if (image.startsWith('bad') && !name.endsWith('.staging') && this.#guarded.has(`${name} ${image}`))
+      this.find(`${name} has got ${image} past its canary`);
+    if (image.startsWith('bad') && this.#wanted.get(name)?.image !== image)
+      this.find(`${name} has got ${image}, which has left the source`);
+  }
+
+  deleted({ metadata: { name } }: Release): void {
+    if (this.#wanted.has(name) || this.isClosed) this.find(`${name} was deleted`);
+    for (const [other, { spec }] of this.#world.releases)
+      if (!this.#wanted.has(other) && spec.syncPolicy?.dependsOn?.some((one) => one.name === name))
+        this.find(`${name} was deleted before ${other}, which depends on it`);
+  }
+
+  reported({ status }: ReleaseSet): void {
+    for (const { name, state, message } of status?.applications ?? []) {
+      if (state === 'Failed' && !this.troubled.has(name))
+        this.find(`${name} has failed without a fault: ${message}`);
+      if (state !== 'Proven') continue;
+      for (const release of this.#repository.namesOf(name)) {
+        const { text = '', image } = this.#wanted.get(release) ?? {};
+        this.#good.set(release, text);
+        if (image?.startsWith('bad')) this.find(`${name} is proven, but ${release} is to run ${image}`);
+      }
+    }
+    if (status?.conditions?.[0]?.status !== 'True') return;
+    for (const [name, { text }] of this.#wanted)
+      if (this.runs(name)?.text !== text) this.find(`the set is ready, but ${name} does not run ${text}`);
+  }
+
+  #awaiting(image: string): string[] {
+    return [...this.#wanted].flatMap(([name, one]) =>
+      one.image === image && this.runs(name)?.image !== image ? name : [],
+    );
+  }
+}
+
+const applicationOf = (name: string): string => partsOf(name)[0];
