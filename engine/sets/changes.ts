@@ -4,7 +4,7 @@ import { digestOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
 import { accountFor } from './firstWave.ts';
 import { affectedIn, editsIn } from './edits.ts';
-import { afterEdits, holdOfEdit, type Tracking, withHold } from './holds.ts';
+import { afterEdits, holdOfEdit, isUnrepaired, type Tracking, withHold } from './holds.ts';
 import { type Change, deletionOf, digestsOf, isHeld, type Ledger, namesIn } from './record.ts';
 import { nameOf, type Scene } from './situation.ts';
 import { admitNewcomers } from './arrivals.ts';
@@ -53,13 +53,7 @@ function changesOf(tracking: Tracking, application: Application, earlier: readon
     .map((one) => ({ ...one, name, wanted: one.wanted.filter(isOwn) }))
     .map((one) => (isHeld(one) ? withHold(tracking, one) : (holdOn(tracking, one, generated) ?? one)));
   const [open, held] = [parts.filter((one) => !isHeld(one)), parts.filter(isHeld)];
-  const staying = held.flatMap((change, index) => {
-    const own = new Set(namesIn(change));
-    // A Release that is added to a held application is held too.
-    const belongs = (one: Release): boolean =>
-      own.has(nameOf(one)) || (index === 0 && edits.added.has(nameOf(one)));
-    return afterEdits(tracking, change, generated.filter(belongs)) ?? [];
-  });
+  const staying = stayingHeld(tracking, { held, open }, generated);
   const kept = new Set(staying.flatMap(namesIn));
   const free = generated.filter((one) => !kept.has(nameOf(one)));
   const isEdited = free.some((one) => edits.changed.has(nameOf(one)));
@@ -69,6 +63,27 @@ function changesOf(tracking: Tracking, application: Application, earlier: readon
       ? begun(tracking, { name, generated: free }, earlier)
       : { ...same, wanted: [...new Map([...same.wanted, ...digestsOf(free)])] };
   return free.some(isAffected) || isRolling(ledger, change) ? [...staying, change] : staying;
+}
+
+/** While a failure stands, an edit of the other Releases is neither its fix nor a new version. */
+function stayingHeld(
+  tracking: Tracking,
+  { held, open }: Record<'held' | 'open', readonly Change[]>,
+  generated: readonly Release[],
+): Change[] {
+  const standing = held.find((one) => isUnrepaired(tracking, one));
+  const taken = new Set([...held, ...open].flatMap(namesIn));
+  return held.flatMap((change) => {
+    const own = new Set(namesIn(change));
+    // A Release that is added to a held application is held too.
+    const joins = (name: string): boolean =>
+      standing === undefined
+        ? change === held[0] && tracking.edits.added.has(name)
+        : change === standing && !taken.has(name);
+    const releases = generated.filter((one) => own.has(nameOf(one)) || joins(nameOf(one)));
+    const edits = standing === undefined ? tracking.edits : { ...tracking.edits, versionOf: undefined };
+    return afterEdits({ ...tracking, edits }, change, releases) ?? [];
+  });
 }
 
 /** What keeps an open change from going on with the rest of its Releases. */

@@ -85,6 +85,12 @@ export function holdOfEdit(tracking: Tracking, change: Change, own: readonly Rel
   return withHold(tracking, { ...change, state: 'Failed', wanted }, culprits.map(nameOf));
 }
 
+/** Whether a change has failed in Releases that are still generated, and the latest expansion changes none of them. */
+export function isUnrepaired({ scene, edits }: Tracking, { failed = [] }: Change): boolean {
+  const culprits = namesIn({ wanted: failed }).filter((name) => scene.latest.releases.has(name));
+  return culprits.length > 0 && !culprits.some((name) => edits.changed.has(name));
+}
+
 /** A fix in a later wave does not pass the canary by. */
 function canaryAheadOf(
   scene: Scene,

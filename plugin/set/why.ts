@@ -100,7 +100,7 @@ function heldLines({ set }: SetState, page: Page): string[] {
     const { on, back } = waysOut(set.metadata, row);
     const label = row.state === 'Failed' && row.hasNewer !== true ? 'Try again' : 'Roll it out';
     return section(page, `${row.name} ${headingOf(row)}`, [
-      ...paragraph(page, adviceFor(row)),
+      ...paragraph(page, adviceFor(row), ''),
       ...field(wide, label, on),
       ...field(wide, 'Go back', back),
     ]);

@@ -6,6 +6,7 @@ import { playWeek } from './week.ts';
 const RUNS = repeats({ short: 12, long: 500 });
 /** Each has a rare order of steps. */
 const RARE = [904, 1138, 1187, 1418, 1666, 2392, 3509, 4053, 4237, 4310, 4549, 8059];
+const RARE_WEEKS = [605];
 
 test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run)])(
   'no bad revision passes the canary, and nothing is deleted against the rules: incident %i',
@@ -15,7 +16,7 @@ test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + ru
   },
 );
 
-test.each(Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run))(
+test.each([...RARE_WEEKS, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run)])(
   'an edit is not a fix, and a good change arrives beside all others: week %i',
   async (seed) => {
     const { findings, steps } = await playWeek(seed);
