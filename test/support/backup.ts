@@ -1,5 +1,8 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { ControlPlane } from '../controlplane/controlPlane.ts';
+import { API_VERSION } from '../../api/group.ts';
+import { valueAt } from '../../engine/objects/pointer.ts';
+import type { ApiAccess } from '../controlplane/apiAccess.ts';
 
 /** An object as Velero creates it by default: without its UID, its owners and its status. */
 export function asRestored(object: KubeObject): KubeObject {
@@ -14,15 +17,66 @@ export type Backup = { plural: string; objects: KubeObject[] }[];
 
 /** Velero restores these first, and then the other types by their names. */
 const FIRST = [
-  'customresourcedefinitions',
-  'namespaces',
-  'serviceaccounts',
-  'secrets',
-  'configmaps',
-  'services',
+  ...[
+    'customresourcedefinitions',
+    'namespaces',
+    'storageclasses',
+    'persistentvolumes',
+    'persistentvolumeclaims',
+  ],
+  ...[
+    'clusterroles',
+    'roles',
+    'serviceaccounts',
+    'clusterrolebindings',
+    'rolebindings',
+    'secrets',
+    'configmaps',
+  ],
+  ...['limitranges', 'priorityclasses', 'services'],
 ];
-/** Velero leaves out nodes, events and completed Jobs. The others belong to the simulated nodes and their addresses. */
-const LEFT_OUT = /^(?:nodes|events|jobs|pods|replicasets|endpoints|endpointslices|ipaddresses|apiservices)$/;
+/** Velero leaves out nodes and events. The others belong to the simulated nodes and their addresses. */
+const LEFT_OUT = /^(?:nodes|events|pods|replicasets|endpoints|endpointslices|ipaddresses|apiservices)$/;
+
+function isRestorable(object: KubeObject): boolean {
+  const { namespace = '', labels = {} } = object.metadata;
+  const isCompleted = object.kind === 'Job' && valueAt(object, '/status/completionTime') !== undefined;
+  return !namespace.startsWith('kube-') && labels['velero.io/exclude-from-backup'] !== 'true' && !isCompleted;
+}
+
+function inOrder(backup: Backup): Backup {
+  const rankOf = ({ plural }: Backup[number]) =>
+    FIRST.includes(plural) ? FIRST.indexOf(plural) : FIRST.length;
+  return backup.toSorted((a, b) => rankOf(a) - rankOf(b) || a.plural.localeCompare(b.plural));
+}
+
+const OF_APPLICATIONS = {
+  v1: ['persistentvolumeclaims', 'serviceaccounts', 'secrets', 'configmaps'],
+  'apps/v1': ['deployments', 'statefulsets'],
+  'batch/v1': ['jobs'],
+  [API_VERSION]: ['releaseinventories', 'releases'],
+};
+
+/** The usual kinds in one namespace. */
+export async function backUpNamespace(api: ApiAccess, namespace: string): Promise<Backup> {
+  const lists = Object.entries(OF_APPLICATIONS).flatMap(([apiVersion, plurals]) =>
+    plurals.map(async (plural) => {
+      const { kind: ofList, items } = await api.must('GET', pathOf({ apiVersion, namespace, plural }));
+      const kind = String(ofList).replace(/List$/, '');
+      const objects = (items as KubeObject[]).map((object) => ({ ...object, apiVersion, kind }));
+      return { plural, objects: objects.filter(isRestorable) };
+    }),
+  );
+  return inOrder(await Promise.all(lists));
+}
+
+function pathOf({
+  apiVersion,
+  namespace,
+  plural,
+}: Record<'apiVersion' | 'namespace' | 'plural', string>): string {
+  return `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${namespace && `/namespaces/${namespace}`}/${plural}`;
+}
 
 export async function backUp(plane: ControlPlane): Promise<Backup> {
   const types = (await plane.kubectl('api-resources', '--verbs=list,create', '-o', 'name'))
@@ -36,26 +90,24 @@ export async function backUp(plane: ControlPlane): Promise<Backup> {
     const { items } = JSON.parse(
       await plane.kubectl('get', type, '-A', '-o', 'json', '--show-managed-fields'),
     ) as { items: KubeObject[] };
-    backup.push({
-      plural,
-      objects: items.filter(({ metadata }) => metadata.namespace?.startsWith('kube-') !== true),
-    });
+    backup.push({ plural, objects: items.filter(isRestorable) });
   }
-  const rankOf = ({ plural }: Backup[number]) =>
-    FIRST.includes(plural) ? FIRST.indexOf(plural) : FIRST.length;
-  return backup.sort((a, b) => rankOf(a) - rankOf(b));
+  return inOrder(backup);
 }
 
 /** Creates what does not exist, and then gives it its field managers. @returns the created objects */
-export async function restore(plane: ControlPlane, backup: Backup): Promise<KubeObject[]> {
+export async function restore(
+  plane: Pick<ControlPlane, 'api' | 'kubectl'>,
+  backup: Backup,
+): Promise<KubeObject[]> {
   const created: KubeObject[] = [];
   for (const { plural, objects } of backup) {
     for (const object of objects) {
       const {
         apiVersion,
-        metadata: { name, namespace, managedFields },
+        metadata: { name, namespace = '', managedFields },
       } = object;
-      const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${namespace ? `/namespaces/${namespace}` : ''}/${plural}`;
+      const path = pathOf({ apiVersion, namespace, plural });
       if ((await plane.api.request('GET', `${path}/${name}`)).status === 200) continue;
       created.push(
         (await plane.api.must('POST', `${path}?fieldManager=velero`, asRestored(object))) as KubeObject,

@@ -1,0 +1,67 @@
+// The content of a drawn application. Each of its objects but the Secret shows the version.
+import type { Application } from './story.ts';
+
+const labels = { 'app.kubernetes.io/name': 'shop' };
+const CLAIM = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+
+function objectsOf(
+  { isSecretKept, hasClaimTemplate }: Application,
+  version: string,
+  password: string,
+): object[] {
+  const named = (kind: string, name: string, annotations = {}) => ({
+    apiVersion: /Deployment|StatefulSet/.test(kind) ? 'apps/v1' : 'v1',
+    kind,
+    metadata: { name, labels, annotations },
+  });
+  const containers = [{ name: 'main', image: 'a', args: [version] }];
+  const spec = {
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers } },
+  };
+  const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: CLAIM }];
+  return [
+    named('ServiceAccount', 'web'),
+    { ...named('ConfigMap', 'settings'), data: { version, [`only-in-${version}`]: 'yes' } },
+    {
+      ...named('Secret', 'db', isSecretKept ? { 'helm.sh/resource-policy': 'keep' } : {}),
+      data: { password },
+    },
+    ...(hasClaimTemplate
+      ? [{ ...named('StatefulSet', 'web'), spec: { ...spec, volumeClaimTemplates } }]
+      : [
+          { ...named('Deployment', 'web'), spec },
+          { ...named('PersistentVolumeClaim', 'data'), spec: CLAIM },
+        ]),
+  ];
+}
+
+function jobOf(name: string, version: string): object {
+  const containers = [{ name, image: 'a', args: [version] }];
+  return { backoffLimit: 0, template: { spec: { restartPolicy: 'Never', containers } } };
+}
+
+const asText = (objects: readonly object[]) => objects.map((one) => JSON.stringify(one)).join('\n---\n');
+
+export function chartOf(application: Application): string {
+  const version = '{{ .Values.version }}';
+  const hook = (name: string, phases: string) => ({
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name, annotations: { 'helm.sh/hook': phases } },
+    spec: jobOf(name, version),
+  });
+  const hooks = [hook('seed', 'pre-install'), hook('migrate', 'pre-install,pre-upgrade')];
+  const lookup = `{{ $password := lookup "v1" "Secret" .Release.Namespace "db" | dig "data" "password" (randAlpha 20 | b64enc) }}`;
+  return `${lookup}\n${asText([...objectsOf(application, version, '{{ $password }}'), ...hooks])}`;
+}
+
+export function specOf(application: Application, number: number): object {
+  const version = String(number);
+  return application.isChart
+    ? { source: { configMap: { name: 'chart' } }, content: { type: 'helm', helm: { values: { version } } } }
+    : {
+        source: { inline: asText(objectsOf(application, version, btoa('in-the-manifest'))) },
+        lifecycleHooks: { preSync: [{ name: 'migrate', job: jobOf('migrate', version) }] },
+      };
+}

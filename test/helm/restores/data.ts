@@ -1,0 +1,42 @@
+// The truth: what has happened to the data of an application. It checks the promises of docs/operation/backup.md.
+
+/** What the cluster has after a step. */
+export interface Sight {
+  version: string;
+  password: string;
+  /** The keys of the ConfigMap, and those of the Secret. */
+  settings: string[];
+  secrets: string[];
+  /** The hooks that have run in this step. */
+  hooks: { name: string; version: string }[];
+  isPinned: boolean;
+}
+
+export interface Data {
+  /** The versions whose upgrade hooks have run on it. */
+  migrated: string[];
+  password: string;
+  /** Whether it is encrypted with a key that the application has put into its Secret. */
+  hasKey: boolean;
+}
+
+/** @param before undefined if there is no data. @returns the data after the step, and the promises that it has broken */
+export function judge(
+  before: Data | undefined,
+  sight: Sight,
+  { hasInstallHook }: { hasInstallHook: boolean },
+): { data: Data; findings: string[] } {
+  const { version, password, hooks, isPinned } = sight;
+  const isSeeded = hooks.some(({ name }) => name === 'seed');
+  const migrations = isPinned ? [] : hooks.filter(({ name }) => name === 'migrate').map((one) => one.version);
+  const known = before ?? { migrated: [], password, hasKey: false };
+  const data = { ...known, migrated: [...known.migrated, ...migrations] };
+  const broken = {
+    'an install hook has run over data': before !== undefined && isSeeded,
+    'no install hook has run, although there is no data': before === undefined && hasInstallHook && !isSeeded,
+    [`version ${version} runs before its upgrade hooks`]: !isPinned && !data.migrated.includes(version),
+    'the password is not that of the data': password !== data.password,
+    "the application's key is lost": data.hasKey && !sight.secrets.includes('key'),
+  };
+  return { data, findings: Object.keys(broken).filter((promise) => broken[promise]) };
+}

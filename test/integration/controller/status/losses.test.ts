@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { useCluster } from '../../../controlplane/fixture.ts';
+import { findingsIn } from '../../../helm/restores/play.ts';
+import { drawStory } from '../../../helm/restores/story.ts';
+import { repeats, SEED } from '../../../support/size.ts';
+import { useController } from '../../../support/useController.ts';
+
+const cluster = useCluster();
+useController(cluster);
+
+/** A story mostly waits for its namespace to go, and for a restored status. */
+const AT_ONCE = 10;
+const seeds = Array.from({ length: repeats({ short: 2, long: 120 }) }, (_, index) => SEED + index);
+const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
+
+test.each(groups)('After a loss, the hooks fit the data, from the seed %i on', async (...group) => {
+  const results = await Promise.all(group.map((seed) => findingsIn(cluster, drawStory(seed))));
+  const lines = results.flatMap((found, index) =>
+    found.length === 0 ? [] : [`seed ${group[index]}: ${found.join('\n  ')}`],
+  );
+  expect(lines.length, lines.join('\n')).toBe(0);
+});
