@@ -195,10 +195,31 @@ const hookSync = object('The sync that the hooks in status.hooks belong to.', {
   unchecked: optional(
     digest('The render that ran when this sync began, if its postSync hooks had not passed.'),
   ),
+  lacksWorkloads: optional(
+    boolean(
+      'It upgrades a new namespace in which workloads are missing, so a forced sync skips a hook that has failed.',
+    ),
+  ),
   ended: optional(
     boolean('If true, the next sync starts as soon as the running hooks of this one are deleted.'),
   ),
 });
+
+const arrival = object(
+  'After a restore or in a new namespace, until a version is applied: what is known so far.',
+  {
+    state: oneOf(
+      'The Release was restored with its checkpoint or without it; or its new namespace was empty, or had parts of another version.',
+      ['Checkpoint', 'Restored', 'Empty', 'Data'] as const,
+    ),
+    failedHook: optional(
+      object('A hook that had failed before the backup. Its version waits for a sync request.', {
+        version: digest('The input of the chart, or else the render.'),
+        name: string('The name of the hook.', 253),
+      }),
+    ),
+  },
+);
 
 const JOB_RESULTS = ['Complete', 'Failed', 'Unknown', 'Due'] as const;
 
@@ -301,7 +322,7 @@ const chartRender = object('A render of the chart.', {
     integer("The number of Helm's last record at the takeover, if it is higher than `revision`."),
   ),
   hasInstallHooks: optional(boolean('The chart has hooks that run at an install, but not at an upgrade.')),
-  lost: optional(boolean('Its target was replaced by an empty one.')),
+  lost: optional(boolean('Its target was replaced by one that does not have this version.')),
   superseded: optional(
     boolean('Another input has begun since, so that going back to this one is an upgrade.'),
   ),
@@ -466,6 +487,16 @@ export const releaseStatus = object('Observed state of the Release; written only
       id: optional(digest('Digest of its UID; absent if Convoy may not read it.')),
       of: optional(string('`kube-system`, if Convoy may only read the UID of that Namespace.', 63)),
     }),
+  ),
+  arrival: optional(arrival),
+  copiedFrom: optional(
+    object('Set if the Release was restored into another namespace.', {
+      namespace: string('The namespace of the original.', 63),
+      lastVersion: integer('The number of the last version in the history that was made there.'),
+    }),
+  ),
+  unusedCheckpoint: optional(
+    string('A ReleaseInventory that was restored after the Release had applied a version.', 253),
   ),
   lastSuccessful: optional(object('The last render that was applied completely.', record)),
   lastHealthy: optional(object('The last render that was healthy; a rollback applies it again.', record)),

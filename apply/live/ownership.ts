@@ -98,7 +98,9 @@ export async function ownershipOf(
     other !== undefined && ((await givesUp(scope, other)) || (await outlasts(scope, other)))
       ? undefined
       : other;
-  return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs, owner }) };
+  // An object with its labels that no other Release lists is its own, although a restore may have lost the inventory.
+  const isOwn = isOurs || (other === undefined && isOwnedBy(live, release));
+  return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs: isOwn, owner }) };
 }
 
 const lineages = new WeakMap<OwnershipScope, Lineage>();

@@ -1,7 +1,16 @@
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { isOfOnce, LAST_APPLIED, takenOver, withoutShared } from '../../engine/drift/takeOver.ts';
-import type { ManagedFields } from '../../engine/drift/mark.ts';
+import {
+  isOfOnce,
+  isOfRestore,
+  LAST_APPLIED,
+  takenOver,
+  withoutShared,
+} from '../../engine/drift/takeOver.ts';
+import { type ManagedFields, managedFieldsOf } from '../../engine/drift/mark.ts';
+import { editedKeysIn, sharedKeysIn } from '../../engine/drift/editedKeys.ts';
+import { withRestoredTaken } from '../../engine/drift/restored.ts';
+import { EDITED_KEYS } from '../../api/annotations.ts';
 import { withEditsSpared, withIgnoredSpared } from '../../engine/drift/spared.ts';
 import { withUndoTaken } from '../../engine/drift/undo.ts';
 import { escapedKey } from '../../engine/objects/pointer.ts';
@@ -54,6 +63,22 @@ export async function takeOverCreated(
   return await take(client, { resource, applied, ownersOf }, signal);
 }
 
+/** The same for the fields of its stored renders, on an object of the Release that was restored. */
+export async function takeOverRestored(
+  client: KubeClient,
+  { resource, object: applied }: Sent,
+  {
+    wanted,
+    stored,
+    signal,
+  }: { wanted: KubeObject; stored: () => Promise<KubeObject[]>; signal: AbortSignal },
+): Promise<boolean> {
+  if (!managedFieldsOf(applied).some(isOfRestore)) return false;
+  const manifests = { wanted, stored: await stored() };
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined => withRestoredTaken(live, manifests);
+  return await take(client, { resource, applied, ownersOf }, signal);
+}
+
 interface Taking {
   resource: ApiResource;
   applied: KubeObject;
@@ -85,14 +110,27 @@ export function takeOverPatch(live: KubeObject, managedFields: ManagedFields[]):
   return [...patch, { op: 'remove', path: `/metadata/annotations/${escapedKey(LAST_APPLIED)}` }];
 }
 
-/** Removes kubectl's ownership of fields that the render has too. The next apply would be too late: it may be the one that drops them. */
+/**
+ * Removes kubectl's ownership of fields that the render has too. The next apply would be too late: it may be the one that drops them.
+ * @param options `remembersEdits`: the editors of a Secret keep their share in its values, and an annotation names those keys
+ */
 export async function endSharing(
   client: KubeClient,
   { resource, object: applied }: Pick<Sent, 'resource' | 'object'>,
-  signal: AbortSignal,
+  { remembersEdits = false, signal }: { remembersEdits?: boolean; signal: AbortSignal },
 ): Promise<void> {
-  const ownersOf = (live: KubeObject): ManagedFields[] | undefined => withoutShared(live, FIELD_MANAGER);
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
+    withoutShared(live, FIELD_MANAGER, { sparesData: remembersEdits });
   await take(client, { resource, applied, ownersOf, patchOf: withOwners }, signal);
+  const keys = remembersEdits ? sharedKeysIn(applied).join(',') : undefined;
+  if (keys === undefined || keys === editedKeysIn(applied).join(',')) return;
+  const patch = { metadata: { annotations: { [EDITED_KEYS]: keys || null } } };
+  await client.patch(
+    resource,
+    applied.metadata,
+    { type: 'merge', patch },
+    { fieldManager: FIELD_MANAGER, signal },
+  );
 }
 
 export function withOwners({ metadata }: KubeObject, managedFields: object[]): object[] {

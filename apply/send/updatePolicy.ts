@@ -32,7 +32,7 @@ import {
 } from '../object/object.ts';
 import { getsNewImage } from './podImages.ts';
 import { asShared, servedAgain } from './sharedDefinition.ts';
-import { endSharing, takeOverCreated, takeOverFields } from './takeOver.ts';
+import { endSharing, takeOverCreated, takeOverFields, takeOverRestored } from './takeOver.ts';
 import { prepareEndOfUndo } from './endRolloutUndo.ts';
 import { instancesLeft, instancesText } from '../delete/containedObjects.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
@@ -46,6 +46,9 @@ import {
 } from './leaveFieldsToOthers.ts';
 import { type Selector, selects } from '../../engine/mutations/target.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
+import { managedFieldsOf } from '../../engine/drift/mark.ts';
+import { isOfRestore } from '../../engine/drift/takeOver.ts';
+import { isRestoredByVelero } from '../../engine/objects/installed.ts';
 
 /**
  * `update-policy: Once`: creates an object, or leaves it as it is if it exists. An apply would change an object that another client
@@ -191,6 +194,12 @@ interface PolicyOptions extends YieldOptions {
   isCorrection?: boolean;
   /** It had the labels of a Release when it was last seen. */
   hadRelease?: boolean;
+  /** They were those of this one. */
+  hadOwnLabels?: boolean;
+  /** It is a Secret that its chart may look up. */
+  remembersEdits?: boolean;
+  /** Reads it from the stored renders. */
+  stored?: () => Promise<KubeObject[]>;
 }
 
 type Send = (cluster: TargetCluster, sendable: Sendable, options: YieldOptions) => Promise<Sent>;
@@ -255,11 +264,16 @@ async function sendBody(
   const isEnding = sent.object.metadata.deletionTimestamp !== undefined;
   if (sent.created || updatePolicy === 'Once' || dryRun || isEnding || sent.notRestored !== undefined)
     return sent;
-  if (sent.object.metadata.uid === knownUid) {
-    if (options.wasOnce === true && (await takeOverCreated(cluster.client, sent, planned.yielded, signal)))
-      return { ...sent, ...(await send(cluster, sendable, options)) };
-    await endSharing(cluster.client, sent, signal);
-    return sent;
+  const isKnown = sent.object.metadata.uid === knownUid;
+  if (isKnown || isRestored(sent.object, options)) {
+    const { stored = () => Promise.resolve([]) } = options;
+    const hasMore =
+      (options.wasOnce === true && (await takeOverCreated(cluster.client, sent, planned.yielded, signal))) ||
+      (!isKnown &&
+        (await takeOverRestored(cluster.client, sent, { wanted: planned.object, stored, signal })));
+    const own = hasMore ? { ...sent, ...(await send(cluster, sendable, options)) } : sent;
+    await endSharing(cluster.client, own, options);
+    return own;
   }
   const isHandedOver = await takeOverFields(cluster.client, sent, planned.yielded, options);
   // What the previous tool has left over is Convoy's own now.
@@ -268,8 +282,14 @@ async function sendBody(
     : sendable;
   const isDone = !isHandedOver && sameJson(own.object, sendable.object);
   const adopted = isDone ? sent : { ...sent, ...(await send(cluster, own, { ...options, isChange: true })) };
-  await endSharing(cluster.client, adopted, signal);
+  await endSharing(cluster.client, adopted, options);
   return adopted;
+}
+
+/** Whether an object with a new UID is the Release's own already. An adoption that was interrupted has left its labels too. */
+function isRestored(applied: KubeObject, { hadOwnLabels = false, knownUid }: PolicyOptions): boolean {
+  const isReplaced = hadOwnLabels && (knownUid !== undefined || isRestoredByVelero(applied));
+  return isReplaced || managedFieldsOf(applied).some(isOfRestore);
 }
 
 /** Changes that Kubernetes cannot undo, and with which the earlier version runs all the same. */

@@ -1,7 +1,8 @@
 import type { ConvoyKind } from '../../api/group.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { WorkQueue, type WorkQueueOptions } from '../../runtime/queue/workQueue.ts';
-import { awaitsStatusMs, isRestoredByVelero } from './restore.ts';
+import { isRestoredByVelero } from '../../engine/objects/installed.ts';
+import { awaitsStatusMs } from './restore.ts';
 import {
   type Failure,
   type Reconciled,

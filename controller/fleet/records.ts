@@ -1,7 +1,7 @@
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import { isRestoredByVelero } from '../base/restore.ts';
+import { isRestoredByVelero } from '../../engine/objects/installed.ts';
 
 type FleetRecord = FleetRollout | FleetAction;
 

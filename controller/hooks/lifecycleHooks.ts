@@ -5,6 +5,7 @@ import { hookProblems } from '../../engine/hooks/problems.ts';
 import {
   beginFailure,
   beginSync,
+  despiteMissingWorkloads,
   hasPassed,
   isFailing,
   isNewSync,
@@ -118,7 +119,7 @@ export class LifecycleHooks {
   }
 
   /** Starts the record of a new sync, or continues that of the last one. @throws Halt `WaitingForHook`, `RenderFailed` */
-  async begin(): Promise<void> {
+  async begin({ isForced = false } = {}): Promise<void> {
     const problems = hookProblems(this.#run.release, this.#current.plan);
     if (problems.length > 0) throw renderFailed(problems.join('\n'));
     const { sync, hooks } = this.#runner.record;
@@ -150,11 +151,34 @@ export class LifecycleHooks {
     }
     this.#hasBegun = true;
     const unchecked = uncheckedIn(this.record, this.#wanted.lastSuccessful) ?? this.#uncheckedFallback;
-    this.#runner.record = beginSync(
-      this.#runner.hooks.filter((hook) => this.#isWanted(hook)),
-      { ...this.#wanted, unchecked },
-      this.#runner.now,
+    const wanted = this.#runner.hooks.filter((hook) => this.#isWanted(hook));
+    const begun = beginSync(wanted, { ...this.#wanted, unchecked }, this.#runner.now);
+    this.#runner.record = despiteMissingWorkloads(begun, this.record, isForced);
+  }
+
+  /** Whether the sync has hooks before or after its apply, and none of them has started. */
+  get areAllAhead(): boolean {
+    const own = this.record.hooks.filter(({ phase }) => phase in STAGES);
+    return (
+      own.length > 0 && own.every(({ state }) => state === 'Pending') && !hasPassed(this.record, 'preSync')
     );
+  }
+
+  /** Whether the sync has a hook that is not the chart's. */
+  get hasOwn(): boolean {
+    return this.#runner.hooks.some(({ chart }) => chart === undefined);
+  }
+
+  /** The version runs already. A sync request still gets the hooks that it asks for. */
+  skipAll(): void {
+    if (this.#wanted.request !== undefined) return;
+    this.#runner.skip(['preSync', 'postSync'], 'this version has run before');
+    this.#runner.record = pass(pass(this.record, 'preSync'), 'postSync');
+  }
+
+  noteMissingWorkloads(): void {
+    const { sync, hooks } = this.record;
+    this.#runner.record = { sync: sync && { ...sync, lacksWorkloads: true }, hooks };
   }
 
   /** The render that a rollback would apply, if its postSync hooks have not passed. A revert to it must run them. */
@@ -355,12 +379,19 @@ export class LifecycleHooks {
     );
   }
 
+  get #wayAround(): string {
+    const { name, namespace = '' } = this.#run.release.metadata;
+    return this.record.sync?.lacksWorkloads === true
+      ? `\nworkloads are missing, and the hook may need them. To go on without it: kubectl convoy release sync ${name} -n ${namespace} --force`
+      : '';
+  }
+
   #failureOf(phase: SyncPhase, status: HookStatus): Halt {
     this.#runner.skip(['preSync', 'postSync'], `${textOf(status)} failed`);
     const nothing = phase === 'preSync' ? '; nothing was applied' : '';
     const message =
       `${failureText(status)}${nothing} – fix it, then change the source or request a sync: ` +
-      'a failed hook is not retried automatically';
+      `a failed hook is not retried automatically${phase === 'preSync' ? this.#wayAround : ''}`;
     return new Halt(message, { reason: 'HookFailed', stage: STAGES[phase], resume: 'change' });
   }
 }

@@ -7,7 +7,7 @@ import { haltOf, stopOf } from '../base/haltOf.ts';
 import { applyRender, type Applied } from './applying/apply.ts';
 import { withoutForeign } from './applying/handOver.ts';
 import type { Found, Findings } from './outcome/found.ts';
-import { loadEarlier } from './rendering/render.ts';
+import { loadEarlier, refuseOriginal } from './rendering/render.ts';
 import { whyRolloutFailed, type Rolling } from './health/rollout.ts';
 import { OwnershipConflict } from '../../apply/cluster/errors.ts';
 import { firstLines } from '../../api/text.ts';
@@ -88,6 +88,7 @@ async function applyLastHealthy(
 ): Promise<Applied> {
   if (to === undefined) throw new RenderUnreadable('status.lastHealthy does not exist any more');
   const earlier = await loadEarlier(run, failed, to);
+  refuseOriginal(run.release, earlier.rendered);
   const applied = await applyEarlier(run, earlier, jobs, () => hooks.rollBackTo(earlier, 'preRollback'));
   if (applied.stop !== undefined) return applied;
   const isHealthy = typeof applied.health !== 'object' || applied.health.reason === 'AllHealthy';

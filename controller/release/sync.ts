@@ -21,6 +21,7 @@ import {
 } from './steps/attempt.ts';
 import { dryRun } from './steps/dryRun.ts';
 import { startOfWaves, decideAndRunHooks } from './steps/decide.ts';
+import { keepFailedHook, lookAtTarget } from './steps/arrive.ts';
 
 type Synced = Prepared & Applied & Findings<'rollbackReady'>;
 
@@ -33,8 +34,10 @@ export async function sync(rolling: Rolling, decided: Decided): Promise<Synced> 
   const { run, current } = rolling;
 
   const prepared = await untilStopped(rolling, decided, [
+    keepFailedHook,
     openAttempt,
     waitForOthers,
+    lookAtTarget,
     dryRun,
     storeBeforeHooks,
     runPreSyncHooks,

@@ -19,6 +19,8 @@ import type { ReleaseObjects } from '../observer/observer.ts';
 import { type SentApply, type TrackedObject } from '../observer/trackedObject.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Prerequisites } from './prerequisites.ts';
+import { isSecretObject } from '../../engine/source/secretObject.ts';
+import { storedVersionsOf } from './storedVersions.ts';
 
 /** An object that now matches the render, and what was needed for that. */
 export interface Change {
@@ -165,6 +167,11 @@ export class ObjectApplier {
         wasUndone: tracked?.isUndone === true,
         isCorrection: tracked !== undefined && (tracked.drift !== undefined || tracked.wasSent(sent.digest)),
         hadRelease: (tracked?.owner ?? '') !== '',
+        hadOwnLabels,
+        remembersEdits:
+          planned.keepsEdits === true ||
+          (isSecretObject(planned.object) && isLookedUp(key, rendered.chart?.lookups)),
+        stored: () => storedVersionsOf(this.#run, key),
         signal,
       };
       const answer = await sendObject(services.target, planned, body, options).catch(

@@ -64,7 +64,7 @@ const sameMap = (field: string): string =>
     .join(' == ');
 
 /**
- * Velero restores these configurations before Releases, and the Role of the webhook after them. It creates an object, and then patches its
+ * Velero restores these configurations while the webhook may not run yet. It creates an object, and then patches its
  * field managers. Anybody can set its label, so only a user is exempt who could delete the configurations anyway.
  */
 const NOT_RESTORED = {

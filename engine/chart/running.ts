@@ -1,52 +1,47 @@
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { helmPhasesOf, isInCrds } from '../objects/helmAnnotations.ts';
-import { showsInstallation } from '../objects/installed.ts';
 import { isDefinition } from '../objects/types.ts';
 import { isMap, sameJson } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
 import { type Leaf, mapLeaves } from './leaves.ts';
-import type { Lookup } from './lookups.ts';
-import { idOf, isConfig, lookupOf, objectsIn, readable } from './output.ts';
+import { idOf, objectsIn, readable } from './output.ts';
+import { type Sought, soughtAmong } from './parts.ts';
 
 // Compares an output of helm with live objects, for an installation of which there is no record.
-
-/** An object of a chart that may exist already. */
-export interface Sought extends Lookup {
-  /** Whether it goes with its installation, unless its kind is cluster-wide. */
-  counts: boolean;
-  /** The names of its labels. */
-  labels: string[];
-}
 
 type Texts = readonly Pick<TextFile, 'path' | 'text'>[];
 
 export function soughtIn(texts: Texts, namespace: string): Sought[] {
-  return templatedIn(texts)
-    .filter((object) => helmPhasesOf(object).length === 0 || isConfig(object))
-    .map((object) => ({
-      ...lookupOf(object, namespace),
-      counts: showsInstallation(object, namespace),
-      labels: Object.keys(object.metadata.labels ?? {}),
-    }));
+  return soughtAmong(templatedIn(texts), namespace);
 }
 
-/** Whether a live object was made from the chart. One that a user has prepared under the same name has none of its labels. */
-export function isMadeFrom({ counts, labels }: Sought, live: KubeObject): boolean {
-  const { labels: own = {} } = live.metadata;
-  const isLabelled = labels.length === 0 || [...labels, RELEASE_LABEL].some((name) => name in own);
-  return counts && isLabelled && showsInstallation(live);
-}
+/** The API server writes quantities in its own way, and autoscalers change them. The templates of claims cannot change. */
+const UNCOMPARED =
+  /\.replicas$|\.resources\.(?:limits|requests)\.|\.sizeLimit$|\.divisor$|^\.spec\.volumeClaimTemplates/;
 
-/** The API server writes quantities in its own way, and autoscalers change both. */
-const UNCOMPARED = /\.replicas$|\.resources\.(?:limits|requests)\./;
-
-/** Whether the live objects have the values of an output. One that is missing is drift, and says nothing. */
+/** Whether the live objects have the values of an output. */
 export function isRunning(texts: Texts, running: readonly KubeObject[], namespace: string): boolean {
-  const objects = templatedIn(texts).filter((object) => helmPhasesOf(object).length === 0);
-  return leavesOf(objects, { twins: objects, running, namespace }).every((leaf) => {
+  return haveValuesOf(templatedIn(texts), running, namespace);
+}
+
+/** The same for objects. One that is missing says nothing. */
+export function haveValuesOf(
+  given: readonly KubeObject[],
+  running: readonly KubeObject[],
+  namespace: string,
+): boolean {
+  const objects = given.filter((object) => helmPhasesOf(object).length === 0);
+  const isClaim = ({ kind }: KubeObject): boolean => kind === 'PersistentVolumeClaim';
+  const [claims, rest] = [objects.filter(isClaim), objects.filter((one) => !isClaim(one))];
+  // A claim may have been made by hand, around a restored volume.
+  const ofClaims = leavesOf(claims, { twins: claims, running, namespace }).filter(
+    ({ path, others }) => path.startsWith('.metadata.') && others.length > 0,
+  );
+  return [...leavesOf(rest, { twins: rest, running, namespace }), ...ofClaims].every((leaf) => {
     const { path, own, others } = leaf;
     if (own === null || own === '' || UNCOMPARED.test(path) || path === '.metadata.namespace') return true;
+    if (path.startsWith(`.metadata.labels.${RELEASE_LABEL}`)) return true;
     // The API server leaves out most fields that are false or 0.
     return others.length === 0 ? own === false || own === 0 : isLive(own, leaf);
   });

@@ -14,10 +14,7 @@ export function withIgnoredSpared(live: KubeObject, paths: readonly string[] = [
   // A takeover has a rule of its own for replicas.
   const ignored = paths.filter((path) => path !== REPLICAS);
   if (ignored.length === 0) return live;
-  const rest = ignored.reduce<unknown>(
-    (value, path) => cut(value, keysOf(path), { own: [], others: [] }),
-    live,
-  );
+  const rest = withoutPaths(live, ignored);
   const managedFields = managedFieldsOf(live).flatMap((entry): ManagedFields[] => {
     const { manager = '', fieldsV1 = {} } = entry;
     const [all, others] = [within(fieldsV1, live), within(fieldsV1, rest)];
@@ -28,6 +25,16 @@ export function withIgnoredSpared(live: KubeObject, paths: readonly string[] = [
     return left === undefined ? [keeper] : [{ ...entry, fieldsV1: left }, keeper];
   });
   return { ...live, metadata: { ...live.metadata, managedFields } };
+}
+
+/** @param paths JSON pointers, in which `*` stands for each item or field */
+export function withoutPaths(object: KubeObject, paths: readonly string[]): KubeObject {
+  const rest = paths.reduce<unknown>(
+    (value, path) => cut(value, keysOf(path), { own: [], others: [] }),
+    object,
+  );
+  const { apiVersion, kind, metadata } = object;
+  return (rest ?? { apiVersion, kind, metadata }) as KubeObject;
 }
 
 function cut(value: unknown, steps: readonly string[], owners: Owners): unknown {

@@ -7,6 +7,7 @@ import { type FieldSet, minus, union, within, without } from './fieldSet.ts';
 import { appliedBy, fieldsOf, type ManagedFields, managedFieldsOf } from './mark.ts';
 import { managersOfPartial } from '../objects/otherAnnotations.ts';
 import { jsonIn } from '../../api/json.ts';
+import { omit } from '../objects/value.ts';
 
 /** Annotation in which `kubectl apply` stores the last applied manifest. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -150,11 +151,16 @@ function isEmptyMetadata(element: string, below: FieldSet): boolean {
  * render contained it, and would otherwise remain when the render drops it.
  * @returns the new managedFields; undefined if nothing changes
  */
-export function withoutShared(object: KubeObject, manager: string): ManagedFields[] | undefined {
+export function withoutShared(
+  object: KubeObject,
+  manager: string,
+  { sparesData = false } = {},
+): ManagedFields[] | undefined {
   const entries = managedFieldsOf(object);
   const own = appliedBy(object, manager);
   if (own?.fieldsV1 === undefined) return undefined;
-  const { apiVersion, fieldsV1 } = own;
+  const { apiVersion } = own;
+  const fieldsV1 = sparesData ? omit(own.fieldsV1, 'f:data') : own.fieldsV1;
   const left = entries.map((entry) =>
     isByHand(entry) && entry.apiVersion === apiVersion && entry.fieldsV1 !== undefined
       ? { entry, rest: minus(entry.fieldsV1, fieldsV1) }
@@ -213,6 +219,11 @@ export function isOfOnce(entry: ManagedFields): boolean {
   );
 }
 
+/** Only a restore creates an object with the labels of a Release under another manager. */
+export function isOfRestore(entry: ManagedFields): boolean {
+  return entry.manager !== FIELD_MANAGER && !isOfTool(entry) && ownsKey(entry, 'labels', RELEASE_LABEL);
+}
+
 function ownsKey({ fieldsV1 }: ManagedFields, map: string, name: string): boolean {
   return fieldsV1?.['f:metadata']?.[`f:${map}`]?.[`f:${name}`] !== undefined;
 }
@@ -225,6 +236,7 @@ export function predecessorOf(entry: ManagedFields): Predecessor | undefined {
 }
 
 function predecessorIn(object: KubeObject, entry: ManagedFields): Predecessor | undefined {
+  if (isOfRestore(entry)) return undefined;
   const only = managersOfPartial(object)?.concat(REPAIR_MANAGER, FIELD_MANAGER);
   return only?.includes(entry.manager ?? '') === false ? undefined : predecessorOf(entry);
 }

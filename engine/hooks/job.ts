@@ -9,10 +9,13 @@ import { isMap } from '../objects/value.ts';
 import { withoutNulls } from '../render/nulls.ts';
 import type { Hook } from './hook.ts';
 import { runsToEnd } from '../objects/helmAnnotations.ts';
+import { isWork } from './chartHook.ts';
 
 /** Maximum length of a Job name, which Kubernetes also uses as a label of its pods. */
 const MAX_NAME = 63;
 const HASH_DIGITS = 10;
+/** Velero restores each Job and pod that has not completed, which would run it again. */
+const NOT_BACKED_UP = { 'velero.io/exclude-from-backup': 'true' };
 const CONTAINERS = ['initContainers', 'containers'];
 
 /** The sync for which a hook runs; passed to its containers as environment variables. */
@@ -60,6 +63,7 @@ export function hookJob(hook: Hook, release: Release, name: string, occasion: Ho
         ...metadata.labels,
         ...ownerLabels(release),
         [HOOK]: phase,
+        ...NOT_BACKED_UP,
       },
       ...ownedBy(release, namespace),
     },
@@ -68,7 +72,7 @@ export function hookJob(hook: Hook, release: Release, name: string, occasion: Ho
       // Helm may stop waiting for a hook, but never stops it.
       activeDeadlineSeconds:
         hook.chart === undefined ? Math.min(own, seconds) : (activeDeadlineSeconds ?? null),
-      template: withEnvironment(template, environment(hook, release, occasion)),
+      template: notBackedUp(withEnvironment(template, environment(hook, release, occasion))),
     },
   });
 }
@@ -83,13 +87,21 @@ export function chartHookObject(
   { run, occasion }: { run: string; occasion: HookOccasion },
 ): KubeObject {
   const key = keyOf(object);
-  const made = runsToEnd(key) && key.kind === 'Job' ? hookJob(hook, release, key.name, occasion) : object;
+  const marked = isWork(key) ? notBackedUp(object) : object;
+  const made = runsToEnd(key) && key.kind === 'Job' ? hookJob(hook, release, key.name, occasion) : marked;
   // As with Helm, it stays when the Release is deleted.
   const { ownerReferences: _, ...metadata } = made.metadata;
   return {
     ...made,
     metadata: { ...object.metadata, ...metadata, annotations: { ...metadata.annotations, [HOOK_RUN]: run } },
   };
+}
+
+function notBackedUp<T>(object: T): T {
+  if (!isMap(object)) return object;
+  const metadata = isMap(object['metadata']) ? object['metadata'] : {};
+  const labels = { ...(isMap(metadata['labels']) && metadata['labels']), ...NOT_BACKED_UP };
+  return { ...object, metadata: { ...metadata, labels } };
 }
 
 /** Converts the timeout of a hook to `activeDeadlineSeconds`. */

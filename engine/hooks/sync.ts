@@ -115,6 +115,29 @@ export function skipPending(
   return { ...record, hooks };
 }
 
+const FORCED_PAST = 'it has failed while workloads were missing, and a forced sync has gone on without it';
+
+/** A new sync in a namespace that lacks workloads. If it is forced, it skips the hooks that have failed for want of them. */
+export function despiteMissingWorkloads(
+  record: HookRecord,
+  before: HookRecord,
+  isForced: boolean,
+): HookRecord {
+  if (record.sync === undefined || before.sync?.lacksWorkloads !== true || hasPassed(before, 'preSync'))
+    return record;
+  const isSame = isForced && before.sync.renderRef === record.sync.renderRef;
+  const failed = before.hooks.filter(
+    ({ phase, state, message }) =>
+      isSame && phase === 'preSync' && (state === 'Failed' || message === FORCED_PAST),
+  );
+  const hooks = record.hooks.map((status): HookStatus =>
+    failed.some((one) => isSameHook(one, status))
+      ? { ...status, state: 'Skipped', message: FORCED_PAST }
+      : status,
+  );
+  return { sync: { ...record.sync, lacksWorkloads: true }, hooks };
+}
+
 /** Marks pending hooks as skipped if they were removed from the Release. */
 export function skipRemoved(record: HookRecord, hooks: readonly Hook[]): HookRecord {
   const message = 'it was removed from the Release before it started';

@@ -18,6 +18,10 @@ export function showsInstallation(object: KubeObject, namespace = object.metadat
   );
 }
 
+export function isRestoredByVelero({ metadata }: Pick<KubeObject, 'metadata'>): boolean {
+  return metadata.labels?.['velero.io/restore-name'] !== undefined;
+}
+
 const TELLING = ['Secret', 'Service', 'DaemonSet', 'Deployment', 'StatefulSet'];
 
 /** The few objects that are read to find an installation. Their kinds take turns, since a restore brings kind after kind. */

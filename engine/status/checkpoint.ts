@@ -13,6 +13,8 @@ export interface Checkpoint {
   spec: Pick<Release['spec'], 'pin' | 'suspend' | 'suspendReason'>;
   /** The annotation `rollback-pin`. */
   pinMark?: string;
+  /** That of the Release; absent before format 6. */
+  namespace?: string;
 }
 
 const MAX_MESSAGE = 1_000;
@@ -25,6 +27,7 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
   const isOpen = rollout?.state === 'Progressing' && !isRollingBack;
   const lasting = defined({
     ...{ chart, contentType, target, lastSuccessful, lastHealthy, history, pin, jobs, hookSync },
+    copiedFrom: status.copiedFrom,
     rollout: isOpen ? undefined : rollout && shortened(rollout),
     stranded: stranded?.state === 'Progressing' ? undefined : stranded && omit(stranded, 'message'),
     attempt: isRollingBack ? omit(attempt, 'waves', 'request') : undefined,
@@ -43,6 +46,7 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
       status: lasting,
       spec: defined({ pin: spec.pin, suspend: spec.suspend, suspendReason: spec.suspendReason }),
       pinMark: metadata.annotations?.[ROLLBACK_PIN],
+      namespace: metadata.namespace,
     }),
   );
 }

@@ -48,7 +48,9 @@ export function occasionOf(
   if (found === undefined || isInstalling(status, wanted.installation))
     return { revision: 1, hooks: 'Install', format };
   const { revision, latest = revision, isSame } = found;
-  return isSame ? { revision, hooks: 'None', format } : { revision: latest + 1, hooks: 'Upgrade', format };
+  // A rollback puts its objects on a new target without hooks, so they do not show that their version has run there.
+  const hasRun = isSame && appliedRender(status)?.lost !== true;
+  return hasRun ? { revision, hooks: 'None', format } : { revision: latest + 1, hooks: 'Upgrade', format };
 }
 
 /** Whether only the cluster can say if the chart is installed, and which random values it has. */
@@ -82,12 +84,14 @@ function isInstalled(status: ReleaseStatus, wanted: string): boolean {
   return status.lastSuccessful !== undefined && installation === wanted && !lost;
 }
 
-/** The objects of an unfinished install are no installation. Nor are those that a rollback has put on a rebuilt target. */
+/** The objects of an unfinished install are no installation. Nor are those that a rollback has put on an empty target. */
 function isInstalling(status: ReleaseStatus, wanted: string): boolean {
-  return begunInstall(status, wanted) === wanted || appliedRender(status)?.lost === true;
+  return (
+    begunInstall(status, wanted) === wanted || (appliedRender(status)?.lost === true && !hasData(status))
+  );
 }
 
-/** The status after the target was replaced by an empty one. The stored random values, the history and a rollback stay. */
+/** The status after the target was replaced by one that lacks its version. The stored random values, the history and a rollback stay. */
 export function withoutInstallation(status: ReleaseStatus): ReleaseStatus {
   const { attempt, rollout, lastAttempted } = status;
   const rest = omit(
@@ -117,7 +121,11 @@ export function withLostRenders(status: ReleaseStatus, only?: string): ReleaseSt
   return { ...status, chart: { ...omit(chart, 'installing'), renders } };
 }
 
-/** Whether the target was replaced, and nothing has installed the chart there since. */
-export function isTargetEmpty({ chart }: ReleaseStatus = {}): boolean {
-  return chart?.renders[0]?.lost === true;
+/** Whether the target was replaced by an empty one, and nothing has installed the chart there since. */
+export function isTargetEmpty(status: ReleaseStatus = {}): boolean {
+  return status.chart?.renders[0]?.lost === true && !hasData(status);
+}
+
+function hasData({ arrival }: ReleaseStatus): boolean {
+  return arrival?.state === 'Data';
 }

@@ -74,6 +74,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     unpruned: progress.waiting === undefined ? before.unpruned : unprunedOf(progress.waiting),
     graces: progress.waiting === undefined ? before.graces : gracesIn(progress.waiting),
     removedBy: 'removedBy' in progress ? progress.removedBy : before.removedBy,
+    arrival: applied?.by === 'Sync' ? undefined : before.arrival,
     sync: requests.sync,
     inventory,
     ...(progress.hooks === undefined ? {} : hooksOf(progress.hooks)),

@@ -2898,7 +2898,7 @@ spec:
                             description: The chart has hooks that run at an install, but not at an upgrade.
                           lost:
                             type: boolean
-                            description: Its target was replaced by an empty one.
+                            description: Its target was replaced by one that does not have this version.
                           superseded:
                             type: boolean
                             description: Another input has begun since, so that going back to this one is an upgrade.
@@ -2965,6 +2965,57 @@ spec:
                       description: "`kube-system`, if Convoy may only read the UID of that Namespace."
                       maxLength: 63
                   description: "Only with a chart, hooks or Jobs: by what Convoy recognizes a target that was rebuilt."
+                arrival:
+                  type: object
+                  required:
+                    - state
+                  properties:
+                    state:
+                      type: string
+                      enum:
+                        - Checkpoint
+                        - Restored
+                        - Empty
+                        - Data
+                      description: The Release was restored with its checkpoint or without it; or its new namespace was empty, or had parts of another version.
+                    failedHook:
+                      type: object
+                      required:
+                        - version
+                        - name
+                      properties:
+                        version:
+                          type: string
+                          description: The input of the chart, or else the render.
+                          pattern: ^sha256:[0-9a-f]{64}$
+                          maxLength: 71
+                        name:
+                          type: string
+                          description: The name of the hook.
+                          maxLength: 253
+                      description: A hook that had failed before the backup. Its version waits for a sync request.
+                  description: "After a restore or in a new namespace, until a version is applied: what is known so far."
+                copiedFrom:
+                  type: object
+                  required:
+                    - namespace
+                    - lastVersion
+                  properties:
+                    namespace:
+                      type: string
+                      description: The namespace of the original.
+                      maxLength: 63
+                    lastVersion:
+                      type: integer
+                      description: The number of the last version in the history that was made there.
+                      format: int64
+                      minimum: 0
+                      maximum: 9007199254740991
+                  description: Set if the Release was restored into another namespace.
+                unusedCheckpoint:
+                  type: string
+                  description: A ReleaseInventory that was restored after the Release had applied a version.
+                  maxLength: 253
                 lastSuccessful:
                   type: object
                   required:
@@ -3594,6 +3645,9 @@ spec:
                       description: The render that ran when this sync began, if its postSync hooks had not passed.
                       pattern: ^sha256:[0-9a-f]{64}$
                       maxLength: 71
+                    lacksWorkloads:
+                      type: boolean
+                      description: It upgrades a new namespace in which workloads are missing, so a forced sync skips a hook that has failed.
                     ended:
                       type: boolean
                       description: If true, the next sync starts as soon as the running hooks of this one are deleted.

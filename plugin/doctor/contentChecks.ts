@@ -7,8 +7,18 @@ import { isRoot } from '../../engine/installation/root.ts';
 
 /** Faults of what users have created. */
 export const CONTENT_CHECKS: Readonly<Record<string, Check>> = {
-  'the root Release': ({ releases }) =>
-    releases.filter(isRoot).flatMap(({ metadata: { name, namespace = '' }, status }) => {
+  'the root Release': ({ releases, inGit, unread }) => [
+    ...inGit
+      .filter((namespace) => !releases.some((one) => isRoot(one) && one.metadata.namespace === namespace))
+      .flatMap((namespace) =>
+        unread.includes('Releases')
+          ? []
+          : warning(
+              `this installation is kept in Git, but its Release root in ${namespace} is gone: no commit arrives`,
+              ['kubectl convoy install --from-git URL --path FOLDER'],
+            ),
+      ),
+    ...releases.filter(isRoot).flatMap(({ metadata: { name, namespace = '' }, status }) => {
       const ready = conditionOf(status?.conditions, 'Ready');
       const fix = [
         'commit and push the files that install --from-git has written',
@@ -18,6 +28,7 @@ export const CONTENT_CHECKS: Readonly<Record<string, Check>> = {
         ? []
         : warning('this cluster follows Git, and its root Release is not ready', fix, ready?.message);
     }),
+  ],
   'ServiceAccounts of Releases': ({ releases }) => {
     const denied = releases.filter(
       ({ status }) => conditionOf(status?.conditions, 'Ready')?.reason === 'AccessDenied',

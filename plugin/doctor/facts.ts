@@ -13,7 +13,7 @@ import { findLive } from '../../kube/find.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import { PODS, SECRETS, DEPLOYMENTS, type ApiResource } from '../../kube/resource.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
-import { isForbidden, unlessGone } from '../../kube/transport/errors.ts';
+import { isForbidden, unless, unlessGone } from '../../kube/transport/errors.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { resourceOf } from '../install/objects.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
@@ -22,6 +22,7 @@ import type { Session } from '../../client/session/session.ts';
 import { type Rule, rulesOf } from './rights.ts';
 import { DASHBOARD_NAME } from '../../api/dashboard.ts';
 import { missingClient } from '../install/dashboard.ts';
+import { findRecords } from '../install/record.ts';
 
 /** A controller or a webhook in the cluster. */
 export interface Found {
@@ -58,6 +59,8 @@ export interface Facts {
   /** Why the API server cannot ask the webhook. */
   webhookTrouble: string | undefined;
   releases: Release[];
+  /** The namespaces of the installations that are kept in Git. */
+  inGit: string[];
   clusters: Cluster[];
   fleets: KubeObject[];
   sets: KubeObject[];
@@ -133,7 +136,8 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     const found = (await Promise.all(objects.map(find))).filter((object) => object !== undefined);
     return new Map(found.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
   };
-  const [crds, configurations, certificate] = await Promise.all([
+  const [records = [], crds, configurations, certificate] = await Promise.all([
+    findRecords(client).catch(unless(isForbidden)),
     live(wanted.crds),
     live(wanted.webhooks),
     certificateOf(webhooks[0], tolerant, client),
@@ -157,6 +161,7 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
         ? undefined
         : await tolerant('admission', webhookTrouble(client, namespace)),
     releases,
+    inGit: records.flatMap(({ git, settings }) => (git === undefined ? [] : settings.namespace)),
     clusters,
     fleets,
     sets,

@@ -6,7 +6,7 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { withoutSyncWave } from '../../engine/admission/registration.ts';
 import { grantObjects, memberGrants, replacedBindings } from '../../engine/installation/grants.ts';
 import { objectsOf } from '../../engine/installation/installation.ts';
-import { isRoot, rootRelease } from '../../engine/installation/root.ts';
+import { isRoot, ROOT_NAME, rootRelease } from '../../engine/installation/root.ts';
 import { defined, sameJson } from '../../engine/objects/value.ts';
 import { safePath } from '../../engine/source/files.ts';
 import { hasCredentials } from '../../engine/source/gitUrl.ts';
@@ -34,19 +34,33 @@ import {
 import { ensurePushSecret } from './pushSecret.ts';
 import { type InstallRecord, named } from './record.ts';
 import { Steps } from './steps.ts';
+import { mutate } from '../../engine/mutations/mutate.ts';
+import { Problems } from '../../engine/objects/errors.ts';
 
 type Place = NonNullable<InstallRecord['git']>;
 
 export async function throughGit(change: Change): Promise<void> {
   const { flags, io } = change.call;
-  const place = placeOf(change);
+  const place = await (flags.fromGit === undefined ? followedPlace(change) : placeOf(change));
   const files = await GitFiles.open(place, io.env);
   await (flags.fromGit === undefined ? rewriteFiles : bootstrap)(change, files, place);
 }
 
-function placeOf({ call: { flags }, before }: Change): Place {
+/** Only the live root says which folder is this cluster's. A file may have been copied from another cluster, or moved. */
+async function followedPlace({ session: { client }, before }: Change): Promise<Place> {
+  const namespace = before?.settings.namespace ?? '';
+  const root = await client.get<Release>(RESOURCES.Release, { namespace, name: ROOT_NAME }).catch(unlessGone);
+  const { source, content } = root?.spec ?? {};
+  const path = safePath(content?.path ?? '');
+  if (source?.git !== undefined && path !== undefined) return { url: source.git.url, path: path || '.' };
+  throw new CliProblem(
+    `this installation is kept in Git, but no Release ${ROOT_NAME} in ${namespace} says in which folder, so nothing was changed`,
+    { hints: ['bring it back: kubectl convoy install --from-git URL --path FOLDER'] },
+  );
+}
+
+function placeOf({ call: { flags } }: Change): Place {
   const { fromGit: url = '' } = flags;
-  if (flags.fromGit === undefined && before?.git !== undefined) return before.git;
   const path = flags.path === undefined ? undefined : safePath(flags.path);
   if (path === undefined)
     throw usageProblem(
@@ -93,8 +107,10 @@ async function bootstrap(change: Change, files: GitFiles, place: Place): Promise
   if (!isFollowing) {
     await createTeams(change, plan);
     const rights = `Releases in ${namespace} may write everything`;
-    const { leftOut, unserved } = await bring({ ...change, options: asController }, plan, () =>
-      Promise.resolve(rights),
+    const { leftOut, unserved } = await bring(
+      { ...change, options: asController },
+      withMutations(plan, root),
+      () => Promise.resolve(rights),
     );
     io.stderr.write(leftOut + textOf(unserved));
     if (leftOut !== '') plan = inGit(plan, { ...place, lacksSyncWave: true });
@@ -112,6 +128,15 @@ async function bootstrap(change: Change, files: GitFiles, place: Place): Promise
       status,
     ]),
   );
+}
+
+/** The pods may need what root.yaml adds, such as a toleration, before the root Release can run. @throws RenderError */
+function withMutations(plan: Plan, { spec: { mutations = [] } }: Release): Plan {
+  const problems = new Problems();
+  const sources = plan.parts.programs.map((object) => ({ object, where: 'convoy.yaml' }));
+  const programs = mutate(sources, mutations, problems).map(({ object }) => object);
+  problems.throwIfAny();
+  return { ...plan, parts: { ...plan.parts, programs } };
 }
 
 /** A copied folder would otherwise make this cluster follow the folder of another one. */
@@ -188,7 +213,7 @@ async function rewriteFiles(change: Change, files: GitFiles, place: Place): Prom
         ],
       },
     );
-  const plan = await nextPlan(change, written, written.record.git ?? place);
+  const plan = await nextPlan(change, written, { ...written.record.git, ...place });
   const { settings, version } = plan.record;
   if (settings.receivesPushes === true)
     await new Steps(call).run('pushes', () => ensurePushSecret(session.client, settings.namespace));

@@ -13,6 +13,7 @@ import { deleteInstalled, INSTALLER } from './objects.ts';
 import { findRecords, type InstallRecord, recordObject, chosenAmong } from './record.ts';
 import { Steps } from './steps.ts';
 import { ROOT_NAME } from '../../engine/installation/root.ts';
+import { FINALIZER } from '../../api/annotations.ts';
 
 /** The kinds that users create. As long as one exists, the CRDs stay: deleting a CRD deletes its objects. */
 const USED = [
@@ -55,7 +56,9 @@ export const uninstall: Command = async (call) => {
       return text;
     });
     await client.delete(CONFIG_MAPS, recordObject(namespace).metadata);
-    io.stdout.write(leftText(namespace, used));
+    const isEmpty = (await inUse(client, records, namespace)).length === 0;
+    if (isEmpty && record.git !== undefined) await freeRecords(client, namespace);
+    io.stdout.write(leftText(namespace, used, isEmpty));
   });
   return 0;
 };
@@ -71,10 +74,7 @@ function chosen(records: readonly InstallRecord[], namespace: string | undefined
 }
 
 /** As the controller, so that it also works while the webhook is down. */
-async function suspendRoot(
-  client: KubeClient,
-  { settings: { namespace }, git }: InstallRecord,
-): Promise<string> {
+async function suspendRoot(client: KubeClient, { settings: { namespace } }: InstallRecord): Promise<string> {
   const asController = client.as({ user: `system:serviceaccount:${namespace}:convoy-controller` });
   const patch = { type: 'merge', patch: { spec: { suspend: true } } } as const;
   // An earlier try may have removed the rights of the controller.
@@ -85,7 +85,7 @@ async function suspendRoot(
       return client.patch(RESOURCES.Release, { namespace, name: ROOT_NAME }, patch);
     })
     .catch(unlessGone);
-  return `suspended; its files in ${git?.path ?? ''} and its login stay`;
+  return 'suspended; its files and its login stay';
 }
 
 /** What the programs have created. The controller has no right left to give up its Leases, which would keep `--local` from working. */
@@ -97,14 +97,38 @@ async function deleteOwn(client: KubeClient, namespace: string): Promise<void> {
       await client.delete(LEASES, metadata).catch(unlessGone);
 }
 
-/** @returns such as `3 Releases` for each kind of which objects exist that no installation has brought */
-async function inUse(client: KubeClient, records: readonly InstallRecord[]): Promise<string[]> {
+/** No controller is left to remove the finalizers of the root Release and its records, which would keep the namespace from going. */
+async function freeRecords(client: KubeClient, namespace: string): Promise<void> {
+  for (const resource of [RESOURCES.Release, RESOURCES.ReleaseInventory, SECRETS]) {
+    const { items = [] } =
+      (await client.listAll(resource, { namespace, metadataOnly: true }).catch(unlessGone)) ?? {};
+    for (const { metadata } of items.filter((one) => one.metadata.finalizers?.includes(FINALIZER))) {
+      const finalizers = metadata.finalizers?.filter((name) => name !== FINALIZER);
+      await client
+        .patch(resource, metadata, { type: 'merge', patch: { metadata: { finalizers } } })
+        .catch(unlessGone);
+    }
+  }
+}
+
+/**
+ * @param namespace only there, and without the root Release
+ * @returns such as `3 Releases` for each kind of which objects exist that no installation has brought
+ */
+async function inUse(
+  client: KubeClient,
+  records: readonly InstallRecord[],
+  namespace?: string,
+): Promise<string[]> {
   const installed = new Set(
     records.flatMap(({ objects }) => objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`)),
   );
+  if (records.some(({ git, settings }) => git !== undefined && settings.namespace === namespace))
+    installed.add(`Release/${ROOT_NAME}`);
   const found = await Promise.all(
-    USED.map(async (resource) => {
-      const { items = [] } = (await client.listAll(resource, { metadataOnly: true }).catch(unlessGone)) ?? {};
+    USED.filter(({ namespaced }) => namespaced || namespace === undefined).map(async (resource) => {
+      const scope = { metadataOnly: true, ...(namespace !== undefined && { namespace }) };
+      const { items = [] } = (await client.listAll(resource, scope).catch(unlessGone)) ?? {};
       const { length } = items.filter(({ metadata }) => !installed.has(`${resource.kind}/${metadata.name}`));
       return length === 0 ? [] : [count(length, resource.kind)];
     }),
@@ -112,8 +136,11 @@ async function inUse(client: KubeClient, records: readonly InstallRecord[]): Pro
   return found.flat();
 }
 
-function leftText(namespace: string, used: readonly string[]): string {
-  const left = `\nConvoy is removed. The namespace ${namespace} stays: kubectl delete namespace ${namespace}\n`;
+function leftText(namespace: string, used: readonly string[], isEmpty: boolean): string {
+  const why = isEmpty
+    ? `: kubectl delete namespace ${namespace}`
+    : ', since it has objects that only Convoy can delete.';
+  const left = `\nConvoy is removed. The namespace ${namespace} stays${why}\n`;
   if (used.length === 0) return left;
   return `${left}${used.join(', ')} and their objects stay, too, but nothing manages them. To remove them, install Convoy again and delete them.\n`;
 }

@@ -150,6 +150,7 @@ async function asClusterSays(
   const step = stepFor(chart, cluster, { revision: 1, format: CHART_FORMAT });
   return await renderForCluster({
     ...{ cluster, isFresh, readsRevision: identified.readsRevision },
+    ...{ namespace: work.input.namespace, arrival: status.arrival?.state },
     helm: record && helm && { ...helm, record },
     stored:
       earlier?.output === undefined

@@ -124,18 +124,21 @@ async function read(
 
 /** Those of the named objects that exist. @throws SourceError */
 export async function objectsOn(cluster: ChartCluster, wanted: readonly Lookup[]): Promise<KubeObject[]> {
-  const find = async (lookup: Lookup): Promise<KubeObject[]> => {
-    const { kind, name } = lookup;
-    try {
-      const found = await read(cluster, lookup, withoutManagedFields);
-      return found === undefined ? [] : [found as KubeObject];
-    } catch (error) {
-      // The render reports a name that no object can have.
-      if (error instanceof NameError) return [];
-      throw unreadable(error, `${kind} ${name}, which shows what is installed,`);
-    }
-  };
-  return (await pMap(wanted, find, { concurrency: 8 })).flat();
+  const found = await pMap(wanted, (lookup) => objectOn(cluster, lookup), { concurrency: 8 });
+  return found.flatMap((one) => (one === undefined ? [] : withoutManagedFields(one)));
+}
+
+/** With its field managers. @throws SourceError */
+export async function objectOn(cluster: ChartCluster, lookup: Lookup): Promise<KubeObject | undefined> {
+  try {
+    return (await read(cluster, lookup, (object) => object)) as KubeObject | undefined;
+  } catch (error) {
+    // The render reports a name that no object can have.
+    if (error instanceof NameError) return undefined;
+    // A StatefulSet makes its claims without a right of the Release.
+    if (lookup.kind === 'PersistentVolumeClaim' && isForbidden(error)) return undefined;
+    throw unreadable(error, `${lookup.kind} ${lookup.name}, which shows what is installed,`);
+  }
 }
 
 /** Those of the named objects that others have written to. What may not be read cannot be looked up either. @throws SourceError */

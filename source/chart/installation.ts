@@ -1,14 +1,25 @@
+import pMap from 'p-map';
 import { labelledOwner } from '../../api/ownership.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, withoutManagedFields } from '../../api/object.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import { type ChartOutput, ChartRejected } from '../../engine/chart/chart.ts';
 import type { HelmRecord } from '../../engine/chart/helmRecord.ts';
-import { isMadeFrom, MARKED_REVISION, type Sought } from '../../engine/chart/running.ts';
+import {
+  type Arrival,
+  isMadeFrom,
+  isSought,
+  partsIn,
+  type Sought,
+  verdictOf,
+} from '../../engine/chart/parts.ts';
+import { MARKED_REVISION } from '../../engine/chart/running.ts';
 import { witnessesAmong } from '../../engine/objects/installed.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import type { FoundInstallation } from '../../engine/status/installation.ts';
-import { type ChartCluster, objectsOn } from './cluster.ts';
+import { type ChartCluster, objectOn, objectsOn } from './cluster.ts';
+import { findParts } from './parts.ts';
 import type { OfHelm, Surveyed, TemplateStep } from './stepData.ts';
+import type { Lookup } from '../../engine/chart/lookups.ts';
 
 export type Variant = Pick<TemplateStep, 'revision'> &
   Partial<Pick<TemplateStep, 'record' | 'running' | 'keeps' | 'lists' | 'install'>>;
@@ -16,6 +27,8 @@ export type Variant = Pick<TemplateStep, 'revision'> &
 /** A chart whose status does not say whether it is installed. */
 export interface Search {
   cluster: ChartCluster;
+  namespace: string;
+  arrival: Arrival | undefined;
   helm: (OfHelm & { record: HelmRecord }) | undefined;
   /** The output that ran on a target which is gone. */
   stored: { output: PackedRender; isSame: boolean } | undefined;
@@ -52,7 +65,7 @@ async function afterHelm({
 }: Search): Promise<FirstRender | undefined> {
   if (helm === undefined) return undefined;
   const { record, sought, revision, isSame } = helm;
-  const asked = witnessesOf(cluster, sought);
+  const asked = witnessesAmong(namespacedAmong(cluster, sought).filter(({ counts }) => counts));
   const live = madeFrom(asked, await objectsOn(cluster, asked));
   if ((asked.length > 0 && live.length === 0) || live.some((one) => labelledOwner(one) !== ''))
     return undefined;
@@ -62,22 +75,29 @@ async function afterHelm({
 }
 
 async function byObjects(search: Search): Promise<FirstRender> {
-  const { cluster, stored, isFresh, render, decide } = search;
+  const { cluster, namespace, arrival, stored, isFresh, render, decide } = search;
   const first = await render({ revision: 1, lists: true });
   const { sought = [] } = first;
-  const mayHoldValues = ({ kind, counts }: Sought): boolean =>
-    !first.isRepeatable && (kind === 'Secret' || (kind === 'ConfigMap' && !counts));
-  const asked = [...new Set([...witnessesOf(cluster, sought), ...sought.filter(mayHoldValues)])];
-  const live = await objectsOn(cluster, asked);
+  const read = new Map<Lookup, Promise<KubeObject | undefined>>();
+  const readOnce = (one: Lookup): Promise<KubeObject | undefined> =>
+    read.getOrInsertComputed(one, () => objectOn(cluster, one));
+  const readAll = async (some: readonly Sought[]): Promise<KubeObject[]> =>
+    (await pMap(some, readOnce, { concurrency: 8 })).flatMap((one) => (one ? withoutManagedFields(one) : []));
+  const found = await findParts(readOnce, partsIn(namespacedAmong(cluster, sought), namespace), { arrival });
   const keeps = isFresh ? undefined : { stored: stored?.output, isSame: stored?.isSame === true };
-  if (madeFrom(asked, live).length === 0) {
-    const hasValues = !first.isRepeatable && (live.length > 0 || stored !== undefined);
+  if (verdictOf(found, { arrival, hasVersion: true }) === 'Install') {
+    const mayHoldValues = ({ kind, counts }: Sought): boolean =>
+      kind === 'Secret' || (kind === 'ConfigMap' && !counts);
+    const hasValues =
+      !first.isRepeatable &&
+      (stored !== undefined || (await readAll(sought.filter(mayHoldValues))).length > 0);
     return { occasion: decide(undefined), made: hasValues ? await render({ revision: 1, keeps }) : first };
   }
-  const running = await objectsOn(cluster, sought);
+  const running = await readAll(sought);
   const revision = await revisionOn(search, first.output, running);
   const same = keeps && (await render({ revision, running, keeps: { ...keeps, compares: true } }));
-  const occasion = decide({ revision, isSame: same?.isRunning === true });
+  const verdict = verdictOf(found, { arrival, hasVersion: same?.isRunning === true });
+  const occasion = decide({ revision, isSame: verdict === 'Continue' });
   if (same !== undefined && occasion.hooks === 'None') return { occasion, made: same };
   return { occasion, made: await render({ revision: occasion.revision, keeps }) };
 }
@@ -97,13 +117,11 @@ async function revisionOn(
   }
 }
 
-function witnessesOf({ served }: ChartCluster, sought: readonly Sought[]): Sought[] {
+function namespacedAmong({ served }: ChartCluster, sought: readonly Sought[]): Sought[] {
   const namespaced = new Set(served.flatMap((type) => (type.namespaced ? type.kind : [])));
-  return witnessesAmong(sought.filter(({ counts, kind }) => counts && namespaced.has(kind)));
+  return sought.filter(({ kind }) => namespaced.has(kind));
 }
 
 function madeFrom(sought: readonly Sought[], objects: readonly KubeObject[]): KubeObject[] {
-  return objects.filter((live) =>
-    sought.some((one) => one.kind === live.kind && one.name === live.metadata.name && isMadeFrom(one, live)),
-  );
+  return objects.filter((live) => sought.some((one) => isSought(one, live) && isMadeFrom(one, live)));
 }

@@ -3,7 +3,7 @@ import type { ChartOutput } from '../../engine/chart/chart.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { HelmRecord } from '../../engine/chart/helmRecord.ts';
-import type { Sought } from '../../engine/chart/running.ts';
+import type { Sought } from '../../engine/chart/parts.ts';
 import type { Lookup, Question } from '../../engine/chart/lookups.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { ChartWork } from './files.ts';

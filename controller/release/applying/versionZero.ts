@@ -17,11 +17,11 @@ import { BEFORE_TAKEOVER } from '../../../engine/rollout/renders.ts';
 import { valuesIn } from '../../../engine/source/redaction.ts';
 import { timestamp } from '../../../engine/status/conditions.ts';
 import { isForbidden, unless } from '../../../kube/transport/errors.ts';
-import { isRestoredByVelero } from '../../base/restore.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { isAssessed } from '../health/health.ts';
 import { keepRender } from '../rendering/render.ts';
+import { haveVersionOf } from '../start/parts.ts';
 
 interface Running {
   planned: PlannedObject;
@@ -88,7 +88,10 @@ function endedJobs(
   running: readonly Running[],
 ): JobRecord[] {
   const { chart, bodies, renderRef } = rendered;
-  if (chart === undefined ? !isRestoredByVelero(release) : chart.hooks !== 'None') return [];
+  const isRestored = release.status?.arrival?.state === 'Restored';
+  const parts = running.map(({ live }) => live);
+  if (chart === undefined ? !isRestored || !haveVersionOf(plan, { parts }) : chart.hooks !== 'None')
+    return [];
   return objectsOfPlan(plan)
     .filter((one) => isJob(one.key) && !running.some(({ planned }) => planned === one))
     .map(({ key }) => {

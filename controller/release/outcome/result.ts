@@ -16,6 +16,9 @@ export interface Result extends Requeue {
 /** Retry interval for an API server that does not answer, in milliseconds. */
 export const UNANSWERED_MS = 5_000;
 
+/** No watch sees a right that is granted, and the user who has granted it is waiting (ms). */
+const DENIED_MS = 30_000;
+
 /** The result of a reconcile. Whatever it waits for, an open rollout is checked in time, and the inventory written. */
 export function resultOf(
   release: Release,
@@ -27,6 +30,7 @@ export function resultOf(
     requeueAt,
     writeAt,
     stop?.isUnanswered === true ? now + UNANSWERED_MS : undefined,
+    retry && stop.reason === 'AccessDenied' ? now + DENIED_MS : undefined,
     ...(retry ? [] : [stop?.dueAt, now + intervalMs(release)]),
   );
   const requeueAfterMs = at === undefined ? undefined : Math.max(0, at - now);

@@ -1,17 +1,15 @@
-import { keyOf } from '../../../api/object.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
-import { showsInstallation, witnessesAmong } from '../../../engine/objects/installed.ts';
 import { isInstallAhead, isTargetEmpty, withLostRenders } from '../../../engine/status/installation.ts';
 import type { WholeSource } from '../../../source/pipeline/fetch.ts';
 import { renderFailed } from '../../base/halt.ts';
 import type { ReleaseRun } from '../../run/run.ts';
-import { isAnyInstalled } from '../start/target.ts';
+import { partsOn } from '../start/parts.ts';
 import { renderSource, type WantedRender } from './render.ts';
 
 /** Each reconcile of a waiting install reads them. */
 const WITNESSES = 4;
 
-/** Like renderSource. While an install waits, as for a dependency, a restore may bring its objects. Then it is decided again. */
+/** Like renderSource. While an install waits, as for a dependency, a restore may bring its objects. Then the table is asked again. */
 export async function renderForTarget(
   run: ReleaseRun,
   source: WholeSource,
@@ -23,8 +21,13 @@ export async function renderForTarget(
   const { chart, objects, renderRef } = wanted.rendered;
   if (chart === undefined || status.lastAttempted?.renderRef !== renderRef || !isInstallAhead(status, chart))
     return wanted;
-  const keys = objects.filter((object) => showsInstallation(object)).map(keyOf);
-  if (!(await isAnyInstalled(run, witnessesAmong(keys, WITNESSES)))) return wanted;
+  const [namespace] = chart.installation?.split('/') ?? [];
+  const found = await partsOn(run, objects, {
+    arrival: status.arrival?.state,
+    namespace,
+    witnesses: WITNESSES,
+  });
+  if (found.parts.length === 0) return wanted;
   return await renderSource(
     { ...run, release: { ...release, status: withLostRenders(status, renderRef) } },
     source,

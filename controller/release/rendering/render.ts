@@ -1,5 +1,5 @@
 import type { SyncStrategy } from '../../../api/annotations.ts';
-import { keyString, type KubeObject, storeKey } from '../../../api/object.ts';
+import { describe, keyOf, keyString, type KubeObject, storeKey } from '../../../api/object.ts';
 import type { Pin, Release, ReleaseStatus } from '../../../api/release.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
@@ -95,6 +95,7 @@ export async function loadPinned(
   try {
     const rendered = await services.renders.load(services.target, release, renderRef);
     redaction.hide(rendered.secrets);
+    refuseOriginal(release, rendered);
     const history = pinnedNumber(release);
     const taken = { renderRef, ...(history !== undefined && { history }) };
     return { rendered, revision: revisionOf(status, renderRef), pin: taken };
@@ -104,6 +105,22 @@ export async function loadPinned(
     const isHeld = others.includes(renderRef);
     throw cannotPin(isHeld ? error.message : notHeld(renderRef, others, status.history));
   }
+}
+
+/** @throws Halt `RenderFailed` if a copy of a Release would apply a version to the namespace of its original */
+export function refuseOriginal(
+  { metadata, status = {} }: Release,
+  { renderRef, objects }: PreparedRender,
+): void {
+  const { copiedFrom, history = [] } = status;
+  const { number = 0 } = history.find((one) => one.renderRef === renderRef) ?? {};
+  if (copiedFrom === undefined || number > copiedFrom.lastVersion) return;
+  const other = objects.find((one) => ![undefined, '', metadata.namespace].includes(one.metadata.namespace));
+  if (other === undefined) return;
+  throw cannotPin(
+    `this Release is a copy of the one in ${copiedFrom.namespace}, and the version that it is pinned or rolled back to has ${describe(keyOf(other))}; ` +
+      'nothing was applied – put that version into the source of the copy, and unpin it',
+  );
 }
 
 export type Records = Pick<CurrentRender, 'store' | 'inventory' | 'purpose'>;

@@ -1,49 +1,72 @@
-import pMap from 'p-map';
 import { digestOf } from '../../../api/digest.ts';
 import type { InventoryEntry } from '../../../api/inventory.ts';
-import { type KubeObject, type ObjectKey, storeKey } from '../../../api/object.ts';
+import { apiVersionOf, type KubeObject, type ObjectKey, storeKey } from '../../../api/object.ts';
 import type { Release, ReleaseStatus } from '../../../api/release.ts';
-import { CONCURRENCY } from '../../../apply/cluster/cluster.ts';
+import { RenderUnreadable } from '../../../api/storedRender.ts';
 import type { Inventory } from '../../../apply/stored/inventory.ts';
-import { readLive } from '../../../apply/live/ownership.ts';
+import { type Verdict, verdictOf } from '../../../engine/chart/parts.ts';
 import { isJob } from '../../../engine/health/workloads.ts';
-import { mayShowInstallation, showsInstallation, witnessesAmong } from '../../../engine/objects/installed.ts';
+import { isRestoredByVelero, mayShowInstallation } from '../../../engine/objects/installed.ts';
 import { omit } from '../../../engine/objects/value.ts';
-import { withoutInstallation } from '../../../engine/status/installation.ts';
+import { hasHookAhead, withNewTarget } from '../../../engine/status/arrival.ts';
 import { KubeClient } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
 import { NAMESPACES } from '../../../kube/resource.ts';
-import { isForbidden } from '../../../kube/transport/errors.ts';
+import { isForbidden, unless } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { InventoryStore } from '../../store/inventory.ts';
-import { isRestoredByVelero } from '../../base/restore.ts';
+import { planRender } from '../rendering/render.ts';
+import { haveVersionOf, objectsIn, partsOn } from './parts.ts';
 
-// Tells a target that was rebuilt from objects that were merely deleted (docs/operation/backup.md, "A rebuilt target").
+// Tells a target that was replaced from objects that were merely deleted (docs/operation/backup.md, "Which hooks run").
 
 type Target = NonNullable<ReleaseStatus['target']>;
 
 /**
- * Forgets what was installed if the target is another one and has none of the objects. Costs no request while watches see all of them.
+ * Forgets what was installed if the target is another one that lacks it. Costs no request while watches see all objects.
  * @throws Halt `Retrying` while the Namespace is being deleted
  */
 export async function checkTarget(run: ReleaseRun): Promise<void> {
   const { services, stored } = run;
-  const { release } = stored;
-  const { status = {} } = release;
-  if (status.target?.id === undefined) return;
-  const store = new InventoryStore(services.home.client, release, services.inventories);
-  const inventory = await store.read();
-  const applied = appliedIn(inventory);
-  if (areSeen(run, applied)) return;
+  const { status = {} } = stored.release;
+  const settled = status.arrival?.state === 'Checkpoint' ? omit(status, 'arrival') : status;
+  const store = new InventoryStore(services.home.client, stored.release, services.inventories);
+  const replaced = await replacementOf(run, store);
+  if (replaced === undefined) {
+    if (settled !== status) await stored.write(settled);
+    return;
+  }
+  const { target, live, inventory } = replaced;
+  const verdict = await verdictOn(run, replaced);
+  if (verdict !== 'Continue') await forgetInstallation(run, { store, inventory }, verdict);
+  // In one write: without a target, a rebuild before the next checkpoint would pass for drift.
+  else
+    await stored.write(
+      live ? { ...settled, target: { ...target, id: idOf(live) } } : omit(settled, 'target'),
+    );
+}
 
-  const { namespace, id, of = namespace } = status.target;
+interface Replacement {
+  target: Target;
+  /** The Namespace, if it exists. */
+  live: KubeObject | undefined;
+  inventory: Inventory;
+}
+
+/** @returns undefined if the target counts as the same */
+async function replacementOf(run: ReleaseRun, store: InventoryStore): Promise<Replacement | undefined> {
+  const { metadata, status = {} } = run.stored.release;
+  const { target } = status;
+  if (target?.id === undefined) return undefined;
+  const inventory = await store.read();
+  if (areSeen(run, appliedIn(inventory))) return undefined;
+  const { namespace, id, of = namespace } = target;
   const live = await readNamespace(run, of);
-  if (live === 'unreadable') return;
+  if (live === 'unreadable') return undefined;
   // A change of the Release may move it elsewhere.
-  const isUnchanged =
-    status.observedGeneration === release.metadata.generation && status.attempt === undefined;
+  const isUnchanged = status.observedGeneration === metadata.generation && status.attempt === undefined;
   if (live?.metadata.deletionTimestamp !== undefined && isUnchanged)
     throw new Halt(
       `the Namespace ${of} is being deleted – when it exists again, the Release is installed again`,
@@ -54,19 +77,46 @@ export async function checkTarget(run: ReleaseRun): Promise<void> {
         namespaces: [of],
       },
     );
-  if (live !== undefined && idOf(live) === id) return;
-  // A chart may also have a few objects elsewhere, such as a Role in kube-system.
-  const there = applied.filter(
-    (one) => mayShowInstallation(one) && (status.chart === undefined || one.namespace === namespace),
-  );
-  // A restored Namespace has its data, although Jobs and kept objects cannot show that.
-  const isRestored =
-    live !== undefined && isRestoredByVelero(live) && there.every((one) => isJob(one) || one.kept === true);
-  if (!isRestored && !(await isAnyInstalled(run, witnessesAmong(there))))
-    await forgetInstallation(run, { store, inventory }, namespace);
-  else if (live === undefined) await stored.write(omit(status, 'target'));
-  // In one write: without a target, a rebuild before the next checkpoint would pass for drift.
-  else await stored.write({ ...status, target: { ...status.target, id: idOf(live) } });
+  return live !== undefined && idOf(live) === id ? undefined : { target, live, inventory };
+}
+
+/** Asks the table about the applied version. If its render is lost, the inventory still says which parts it had. */
+async function verdictOn(run: ReleaseRun, { target, live, inventory }: Replacement): Promise<Verdict> {
+  const {
+    services,
+    stored: { release },
+  } = run;
+  const { status = {} } = release;
+  const { renderRef } = status.lastSuccessful ?? {};
+  const rendered =
+    renderRef === undefined
+      ? undefined
+      : await services.renders
+          .load(services.target, release, renderRef)
+          .catch(unless((error) => error instanceof RenderUnreadable));
+  run.redaction.hide(rendered?.secrets ?? []);
+  const plan = rendered && planRender(rendered, release);
+  const hasCheckpoint = status.arrival?.state === 'Checkpoint';
+  const isRestored = hasCheckpoint || (live !== undefined && isRestoredByVelero(live));
+  const found = await partsOn(run, plan ? objectsIn(plan) : inventory.entries().map(outlineOf), {
+    arrival: isRestored ? 'Restored' : 'Empty',
+    namespace: status.chart && target.namespace,
+  });
+  // An unfinished install continues where the backup has left it.
+  if (renderRef === undefined && status.arrival?.state !== 'Data' && status.history === undefined)
+    return found.parts.length === 0 ? 'Install' : 'Continue';
+  const hasVersion =
+    renderRef !== undefined &&
+    (plan === undefined ? found.parts.length === 0 : haveVersionOf(plan, found)) &&
+    (hasCheckpoint || !hasHookAhead(status));
+  return verdictOf(found, {
+    arrival: hasCheckpoint ? 'Checkpoint' : isRestored ? 'Restored' : 'Empty',
+    hasVersion,
+  });
+}
+
+function outlineOf({ group, version, kind, namespace, name }: InventoryEntry): KubeObject {
+  return { apiVersion: apiVersionOf(group, version), kind, metadata: { namespace, name } };
 }
 
 /**
@@ -99,21 +149,25 @@ function areSeen({ services, release }: ReleaseRun, entries: readonly InventoryE
 async function forgetInstallation(
   { services, stored, release }: ReleaseRun,
   { store, inventory }: { store: InventoryStore; inventory: Inventory },
-  namespace: string,
+  verdict: Exclude<Verdict, 'Continue'>,
 ): Promise<void> {
+  const { status: before = {} } = stored.release;
+  const status = withNewTarget(before, verdict === 'Install' ? 'Empty' : 'Data');
+  const hasRun = ({ namespace, name }: ObjectKey): boolean =>
+    status.jobs?.some((job) => job.namespace === namespace && job.name === name) === true;
   // A recorded health says that the render has applied the object, and a Job that was applied does not run again.
   for (const entry of inventory.entries())
-    if (isJob(entry) || entry.purged === true) inventory.set(omit(entry, 'uid', 'purged', 'health'));
+    if (isJob(entry) ? !hasRun(entry) : entry.purged === true)
+      inventory.set(omit(entry, 'uid', 'purged', 'health'));
   await store.write(inventory, services.now().getTime());
   services.observer.forget(storeKey(release));
-  await stored.write(withoutInstallation(stored.release.status ?? {}));
-  const message = `the Namespace ${namespace} was replaced, and has none of the objects: the Release is installed again, with its hooks`;
+  await stored.write(status);
+  const what =
+    verdict === 'Install'
+      ? 'has none of the objects: the Release is installed again, with its hooks'
+      : 'does not have all of the applied version: unless it has the wanted one, the Release upgrades it, with its hooks';
+  const message = `the Namespace ${before.target?.namespace ?? ''} was replaced, and ${what}`;
   report(services, release, { type: 'Warning', reason: 'TargetReplaced', action: 'Reconcile', message });
-}
-
-export async function isAnyInstalled({ services }: ReleaseRun, keys: readonly ObjectKey[]): Promise<boolean> {
-  const found = await pMap(keys, (key) => readLive(services.target, key), { concurrency: CONCURRENCY });
-  return found.some((live) => live !== undefined && showsInstallation(live));
 }
 
 /** `status.target`, which is read once. Only charts, hooks and Jobs make an install differ from a correction of drift. */

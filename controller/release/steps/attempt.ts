@@ -29,7 +29,7 @@ export async function openAttempt(
   { run, current, hooks }: Rolling,
   { attempt }: Prepared,
 ): Promise<Preparation> {
-  await hooks.begin();
+  await hooks.begin({ isForced: attempt?.request?.force === true });
   return {
     attempt: syncAttempt(run.release, attempt, {
       renderRef: current.rendered.renderRef,

@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  isMadeFrom,
-  isRunning,
-  MARKED_REVISION,
-  revisionOf,
-  soughtIn,
-} from '../../../../engine/chart/running.ts';
+import { isMadeFrom } from '../../../../engine/chart/parts.ts';
+import { isRunning, MARKED_REVISION, revisionOf, soughtIn } from '../../../../engine/chart/running.ts';
 
 const object = (data: object, metadata = {}) => ({
   apiVersion: 'v1',

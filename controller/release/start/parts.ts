@@ -1,0 +1,47 @@
+// Compares a render with the parts that its target has.
+import { groupOf, keyOf, keyString, type KubeObject } from '../../../api/object.ts';
+import { readLive } from '../../../apply/live/ownership.ts';
+import { type Arrival, type Findings, partsIn, soughtAmong } from '../../../engine/chart/parts.ts';
+import { haveValuesOf } from '../../../engine/chart/running.ts';
+import { withoutPaths } from '../../../engine/drift/spared.ts';
+import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
+import { isClaim } from '../../../engine/plan/successors.ts';
+import { isForbidden, unless } from '../../../kube/transport/errors.ts';
+import { findParts, type ReadPart } from '../../../source/chart/parts.ts';
+import type { ReleaseRun } from '../../run/run.ts';
+
+export interface PartSearch {
+  arrival: Arrival | undefined;
+  /** Of a chart: only the parts there count. */
+  namespace?: string | undefined;
+  witnesses?: number;
+}
+
+export async function partsOn(
+  { services }: ReleaseRun,
+  objects: readonly KubeObject[],
+  { namespace = '', ...options }: PartSearch,
+): Promise<Findings> {
+  const read: ReadPart = async ({ apiVersion, ...rest }) => {
+    const key = { ...rest, group: groupOf(apiVersion) };
+    return await readLive(services.target, key).catch(unless((error) => isClaim(key) && isForbidden(error)));
+  };
+  const namespaced = objects.filter(({ metadata }) => (metadata.namespace ?? '') !== '');
+  return await findParts(read, partsIn(soughtAmong(namespaced, ''), namespace), options);
+}
+
+/** With those of its hooks. */
+export function objectsIn(plan: Plan): KubeObject[] {
+  const all = [...plan.hooks, ...objectsOfPlan(plan)].map(({ object }) => object);
+  return [...new Map(all.map((object) => [keyString(keyOf(object)), object])).values()];
+}
+
+/** Whether each part that exists has the version of a plan, apart from what that leaves to others. */
+export function haveVersionOf(plan: Plan, { parts }: Pick<Findings, 'parts'>): boolean {
+  const objects = objectsOfPlan(plan)
+    .filter(({ updatePolicy }) => updatePolicy !== 'Once')
+    .map(({ object, yielded = [], steered = [], allowed = [], keepsEdits }) =>
+      withoutPaths(object, [...yielded, ...steered, ...allowed, ...(keepsEdits === true ? ['/data'] : [])]),
+    );
+  return haveValuesOf(objects, parts, '');
+}

@@ -1,0 +1,51 @@
+// What a status keeps when its target is another one (docs/operation/backup.md, "Which hooks run").
+import type { JobRecord, ReleaseStatus } from '../../api/release.ts';
+import { defined } from '../objects/value.ts';
+import { withoutInstallation } from './installation.ts';
+
+type Arrival = NonNullable<ReleaseStatus['arrival']>;
+
+/** The status on a target that lacks its version. A hook that had failed before a backup stays failed. */
+export function withNewTarget(status: ReleaseStatus, state: 'Empty' | 'Data'): ReleaseStatus {
+  const failedHook = status.arrival?.state === 'Checkpoint' ? failedHookIn(status) : undefined;
+  const jobs = state === 'Data' ? jobsOfAllVersions(status) : [];
+  return {
+    ...withoutInstallation(status),
+    ...(jobs.length > 0 && { jobs }),
+    arrival: defined({ state, failedHook: failedHook ?? status.arrival?.failedHook }),
+  };
+}
+
+/** A Job that no version has changed has run on the data of each of them, and may be one that fills it. */
+function jobsOfAllVersions({ jobs = [], history = [] }: ReleaseStatus): JobRecord[] {
+  const hasRunIn = (job: JobRecord, renderRef: string): boolean =>
+    jobs.some((one) => one.renderRef === renderRef && one.body === job.body && one.result === 'Complete');
+  return jobs.filter((job) => history.every(({ renderRef }) => hasRunIn(job, renderRef)));
+}
+
+function failedHookIn({ hooks = [], hookSync, chart }: ReleaseStatus): Arrival['failedHook'] {
+  const hook = hooks.find(
+    ({ phase, state }) =>
+      state === 'Failed' &&
+      (phase === 'preSync' || phase === 'postSync') &&
+      hookSync?.passed?.includes(phase) !== true,
+  );
+  if (hook === undefined || hookSync === undefined) return undefined;
+  const { input } = chart?.renders.find(({ renderRef }) => renderRef === hookSync.renderRef) ?? {};
+  return { name: hook.name, version: input ?? hookSync.renderRef };
+}
+
+/** Whether a hook has run for a version that is not applied. The objects of a restored target cannot show if its data has seen that. */
+export function hasHookAhead({ hooks = [], hookSync, lastSuccessful }: ReleaseStatus): boolean {
+  return (
+    hookSync?.renderRef !== lastSuccessful?.renderRef && hooks.some(({ state }) => state === 'Succeeded')
+  );
+}
+
+/** Whether a hook or an object of the Release may have reached its target. */
+export function hasBegun({ lastSuccessful, history, attempt, hooks = [] }: ReleaseStatus = {}): boolean {
+  return (
+    (lastSuccessful ?? history ?? attempt?.waves) !== undefined ||
+    hooks.some((one) => one.startedAt !== undefined)
+  );
+}

@@ -1,0 +1,169 @@
+// What the drawn losses do not draw: failed hooks, copies, and records that come too late.
+import { expect, test } from 'vitest';
+import { EDITED_KEYS } from '../../../../api/annotations.ts';
+import type { KubeObject } from '../../../../api/object.ts';
+import { createNamespace } from '../../../controlplane/fixture.ts';
+import { createChart, hookJob, setRound } from '../../../sources/chart.ts';
+import { type Backup, backUpNamespace, restore } from '../../../support/backup.ts';
+import { readyMessage } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
+import { Releases, useReleases } from '../fixture.ts';
+
+const releases = useReleases();
+const { cluster } = releases;
+const kubectl = (line: string, namespace = releases.namespace) =>
+  cluster.kubectl(...line.split(' '), '-n', namespace);
+const valueOf = async (key: string) => atob(await kubectl(`get secret db -o jsonpath={.data.${key}}`));
+const backUp = () => backUpNamespace(cluster.api, releases.namespace);
+
+const SECRET = `{{ $old := lookup "v1" "Secret" .Release.Namespace "db" }}
+apiVersion: v1
+kind: Secret
+metadata: {name: db, namespace: {{ .Release.Namespace }} }
+data: {password: {{ dig "data" "password" (randAlpha 16 | b64enc) $old }}, round: {{ print .Values.round | b64enc }} }
+`;
+const WEB = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}
+`;
+const FAILING = `apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}
+spec:
+  backoffLimit: 0
+  template:
+    metadata: {annotations: { {{ if eq (print .Values.round) "2" }}convoy.kumodo.io/test-fail: exit{{ end }} }}
+    spec: {restartPolicy: Never, containers: [{name: a, image: a}]}
+`;
+const chartOf = (...templates: string[]) => templates.join('---\n');
+
+async function loseNamespace() {
+  await cluster.kubectl('delete', 'namespace', releases.namespace);
+  await cluster.kubectl('create', 'namespace', releases.namespace);
+}
+
+function changed(backup: Backup, change: (object: KubeObject) => KubeObject | never[]): Backup {
+  return backup.map(({ plural, objects }) => ({ plural, objects: objects.flatMap(change) }));
+}
+
+const without = (backup: Backup, ...names: string[]) =>
+  changed(backup, (one) => (names.includes(one.metadata.name) ? [] : one));
+
+async function pin(history: number) {
+  await releases.patch({ spec: { pin: { history } } });
+  await releases.ready('Pinned');
+}
+
+test('Going back keeps a rotated password that Convoy has applied, and takes back what a version has changed', async () => {
+  await releases.createSecret('db', { password: 'before-the-takeover', round: '0' });
+  await createChart(releases, SECRET);
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  await releases.ready('Applied');
+  await kubectl('patch secret db -p {"stringData":{"password":"rotated"}}');
+  await releases.until(({ status }) => status?.history?.[0]?.number === 3);
+  expect((await releases.find('secrets/db'))?.metadata.annotations).toMatchObject({
+    [EDITED_KEYS]: 'password',
+  });
+  for (const version of [1, 0]) {
+    await pin(version);
+    expect([await valueOf('password'), await valueOf('round')]).toEqual(['rotated', String(version)]);
+  }
+});
+
+test('Lifecycle hooks do not run over objects that have their version already', async () => {
+  const job = { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'a' }] } } };
+  const spec = { source: { inline: WEB }, syncPolicy: { deletionPolicy: 'Orphan' } } as const;
+  await releases.create(spec);
+  await releases.ready('Applied');
+  await releases.deleteAndWait();
+  await releases.create({ ...spec, lifecycleHooks: { preSync: [{ name: 'migrate', job }] } });
+  expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Skipped' }]);
+  await releases.inline(WEB.replace('image: a', 'image: b'));
+  expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Succeeded' }]);
+});
+
+test('A forced sync goes on without an upgrade hook that fails while workloads are missing', async () => {
+  await releases.createSecret('db', { password: 'restored', round: '1' });
+  await createChart(releases, chartOf(SECRET, WEB, FAILING.replace('"2"', '"1"')));
+  expect(readyMessage(await releases.ready('HookFailed'))).toContain('To go on without it');
+  expect(await kubectl('get jobs,pods -l velero.io/exclude-from-backup=true -o name')).toMatch(/job.*\npod/);
+  const { status } = await releases.requestSyncAndWait('on', { force: true });
+  expect(status?.hooks).toMatchObject([{ name: 'migrate', state: 'Skipped' }]);
+  expect(await kubectl('get deployments -o name')).toContain('web');
+  expect(await valueOf('password')).toBe('restored');
+});
+
+test.for([
+  ['all parts', []],
+  ['no part', ['db', 'web']],
+] as const)(
+  'A hook that had failed before the backup waits for a sync request, with %s',
+  LONG_ONLY,
+  async ([, lost]) => {
+    await createChart(releases, chartOf(SECRET, WEB, FAILING));
+    await releases.ready('Applied');
+    await setRound(releases, 2);
+    await releases.ready('HookFailed');
+    const backup = await backUp();
+    await loseNamespace();
+    await restore(cluster, without(backup, ...lost));
+    await releases.ready('HookFailed');
+    expect(await kubectl('get jobs -o name')).toBe('');
+    await releases.requestSyncAndWait('again');
+    expect(await kubectl('get jobs -o name')).toContain('migrate');
+  },
+);
+
+test('A restored Release whose data is elsewhere runs no hook', LONG_ONLY, async () => {
+  await createChart(releases, chartOf(WEB, hookJob('seed', 'pre-install')));
+  await releases.ready('Applied');
+  const backup = await backUp();
+  await loseNamespace();
+  await restore(cluster, without(backup, 'web'));
+  await releases.ready('Applied');
+  expect(await kubectl('get jobs,deployments -o name')).toBe('deployment.apps/web\n');
+});
+
+test('A pinned copy in another namespace stops', LONG_ONLY, async () => {
+  await createChart(releases, SECRET);
+  await releases.ready('Applied');
+  await pin(1);
+  const namespace = await createNamespace(cluster.api);
+  await restore(
+    cluster,
+    changed(await backUp(), (one) => ({ ...one, metadata: { ...one.metadata, namespace } })),
+  );
+  const copy = new Releases(cluster, () => namespace);
+  expect(readyMessage(await copy.ready('RenderFailed'))).toContain(
+    `a copy of the one in ${releases.namespace}`,
+  );
+  await copy.patch({ spec: { pin: null } });
+  await copy.ready('Applied');
+  await releases.ready('Pinned');
+});
+
+test('A checkpoint that comes too late is used by the steps that its warning names', LONG_ONLY, async () => {
+  const chart = chartOf(SECRET, WEB, hookJob('seed', 'pre-install'));
+  await createChart(releases, chart);
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  const { spec } = await releases.ready('Applied');
+  await pin(1);
+  const [password, backup] = [await valueOf('password'), await backUp()];
+  await loseNamespace();
+  await createChart(releases, chart);
+  await releases.ready('Applied');
+  await restore(cluster, backup);
+  await releases.event('Warning', 'RestoreIgnored', 'To use it');
+
+  await releases.suspend();
+  await kubectl('delete secret/db job/seed');
+  await releases.patch({ spec: { syncPolicy: { deletionPolicy: 'Orphan' } } });
+  await releases.deleteAndWait();
+  await releases.create(spec);
+  await releases.ready('Pinned');
+  expect(await valueOf('password')).toBe(password);
+  expect(await kubectl('get jobs -o name')).toBe('');
+});
