@@ -2,6 +2,7 @@
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import { count } from '../../api/text.ts';
 import type { Signal } from '../../engine/fleet/evidence/signals.ts';
+import { isOutage } from '../../engine/fleet/state/outage.ts';
 
 type Failing = NonNullable<FleetRolloutStatus['failing']>[number];
 
@@ -49,6 +50,8 @@ export function lateText({
 
 export function nextText({ spec, status = {} }: FleetRollout): string {
   const { wave = 0, mode, state } = status;
+  if (isOutage(status.pause))
+    return 'it goes on when the cluster is back. To go on without one of a later wave, set spec.paused of its Cluster';
   if (state === 'Paused') return 'no other member is updated until you resume, and nothing is rolled back';
   const [current, next] = [
     spec.waves[wave],

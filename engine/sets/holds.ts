@@ -3,7 +3,15 @@ import { firstLines } from '../../api/text.ts';
 import { digestOf } from '../revisions/revision.ts';
 import type { Edits } from './edits.ts';
 import { accountFor, firstWaveOf } from './firstWave.ts';
-import { type Change, digestsOf, isSameContent, type Ledger, MAX_WHY, namesIn } from './record.ts';
+import {
+  type Change,
+  digestsOf,
+  isSameContent,
+  type Ledger,
+  MAX_WHY,
+  namesIn,
+  PROVES_NOTHING,
+} from './record.ts';
 import { isOutOfReach, nameOf, outcomeOf, type Scene } from './situation.ts';
 
 // Decides which edits end a hold, and for which Releases (docs/reference/sets.md, "Failed content" and "Stopped content").
@@ -48,7 +56,7 @@ export function afterEdits(tracking: Tracking, given: Change, own: readonly Rele
     const ahead = isFix ? canaryAheadOf(scene, given, { repaired, pending }) : new Set();
     const rest = pending.filter((one) => !isFix || !(isChanged(one) || ahead.has(one)));
     const deed = isFix ? 'the fix of' : 'the revert of';
-    return stoppedFor(change, rest, `${deed} ${listOf(repaired)} proves nothing for ${listOf(rest)}`);
+    return stoppedFor(change, rest, `${deed} ${listOf(repaired)} ${PROVES_NOTHING} ${listOf(rest)}`);
   }
   if (culprits.length === 0 && isNewVersion(tracking, change, pending)) {
     const rest = pending.filter((one) => !isChanged(one) && !edits.added.has(nameOf(one)));
@@ -56,10 +64,17 @@ export function afterEdits(tracking: Tracking, given: Change, own: readonly Rele
   }
   if (pending.length === 0 && !sparesOrphan(scene, change)) return undefined;
   const digests = new Map(change.held);
-  return {
-    ...change,
-    hasNewer: pending.some((one) => digests.get(nameOf(one)) !== digestOf(one)) || undefined,
-  };
+  const returned = own.filter((one) => isChanged(one) && edits.returning.includes(nameOf(one)));
+  // A plain resume would go on without the Releases that were to prove the change.
+  if (given.isPaused === true && returned.length > 0)
+    return stoppedFor(
+      change,
+      pending,
+      `the revert of ${listOf(returned)} ${PROVES_NOTHING} ${listOf(pending)}`,
+    );
+  const isNewer = (one: Release): boolean =>
+    (digests.has(nameOf(one)) || isAffected(one)) && digests.get(nameOf(one)) !== digestOf(one);
+  return { ...change, hasNewer: own.some(isNewer) || undefined };
 }
 
 /**
@@ -74,8 +89,12 @@ export function holdOfEdit(tracking: Tracking, change: Change, own: readonly Rel
   const returning = new Set(edits.returning.filter((name) => edits.changed.has(name)));
   const isTakenBack = (one: Release): boolean =>
     isGood(ledger, one) && (canary.has(accountFor(scene, one)) || returning.has(nameOf(one)));
+  // An outage may hide that the change crashes there.
+  const isHidden = (one: Release): boolean =>
+    change.hasPassedCanary !== true &&
+    [scene.live.get(nameOf(one))].some((live) => live && isOutOfReach(live) && !isGood(ledger, live));
   const edited = own.filter((one) => edits.changed.has(nameOf(one)));
-  const culprits = edited.filter((one) => isUnwell(nameOf(one)) || isTakenBack(one));
+  const culprits = edited.filter((one) => isUnwell(nameOf(one)) || isTakenBack(one) || isHidden(one));
   if (culprits.length === 0) return undefined;
   // Nothing has failed yet, so those that run it well go on.
   const wanted = change.wanted.filter(

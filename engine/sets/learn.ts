@@ -78,11 +78,12 @@ function afterAction(scene: Scene, ledger: Ledger, { metadata, spec, status }: F
     );
   if (verb === 'Resume') return each(isHalted, resumed);
   if (verb === 'Expedite') {
-    const next = each(isHalted, resumed);
-    const isForOthers =
+    const hasOthers = ({ changes }: Ledger): boolean =>
       scene.fleet?.status?.hold === undefined &&
-      next.changes.some((one) => isUnderWay(one) && one.plan !== target);
-    return isForOthers ? { ...next, expeditedBy: metadata.name } : next;
+      changes.some((one) => isUnderWay(one) && one.plan !== target);
+    // Expediting a hotfix that waits is no decision about what is paused.
+    const next = hasOthers(ledger) ? ledger : each(isHalted, resumed);
+    return hasOthers(next) ? { ...next, expeditedBy: metadata.name } : next;
   }
   const declared = verb === 'ClearHold' ? scene.revisions.get(target) : undefined;
   return declared === undefined ? ledger : each((one) => isIn(one, declared.releases), resumed);

@@ -103,6 +103,9 @@ export interface Deleted {
 
 export const MAX_WHY = 300;
 
+/** In the reason of a stop that a repair of other Releases has caused. */
+export const PROVES_NOTHING = 'proves nothing for';
+
 export function deletionOf(application: string): string {
   return `deletion of ${application}`;
 }

@@ -11,6 +11,7 @@ import type { SetDecision } from './decide.ts';
 import { digestOf, revisionNameOf } from '../revisions/revision.ts';
 import { rowsOf } from './rows.ts';
 import { isLeftOut, isOwnFleet, outcomeOf } from './situation.ts';
+import { isOutage } from '../fleet/state/outage.ts';
 
 export type Verdict = readonly [reason: SetReason, message: string];
 type State = 'ready' | 'failed' | 'outdated' | 'missing' | 'progressing';
@@ -171,7 +172,10 @@ function verdictOf(decision: SetDecision, summary: Summary): Verdict {
 }
 
 function waitingText(applications: readonly ApplicationRow[]): string[] {
-  const waiting = applications.filter(({ state }) => state === 'Waiting');
+  // The Fleet's own message says that already.
+  const waiting = applications.filter(
+    ({ state, message }) => state === 'Waiting' && !isOutage({ by: 'Gate', ...(message && { message }) }),
+  );
   return firstLines(waiting, NAMED, ({ name, message = '' }) => `${name} waits: ${message}`);
 }
 

@@ -8,6 +8,7 @@ import { NOT_READY_WITH_IT } from '../../api/storedPhrases.ts';
 import { count } from '../../api/text.ts';
 import { isLater } from '../../engine/fleet/state/versions.ts';
 import { storeKey } from '../../api/object.ts';
+import { isOutage } from '../../engine/fleet/state/outage.ts';
 
 export function ending(
   subject: string,
@@ -91,6 +92,9 @@ export function commands(state: FleetState, { spec, status = {} }: FleetRollout,
     const before = completedVersions.find((one) => one !== spec.version && !isLater(one, spec.version));
     return downIn(state) > 0 ? set('Go back', before) : [];
   }
+  // The page of its set has the commands for each held application.
+  const isOfSet = state.fleet.metadata.ownerReferences?.some(({ kind }) => kind === 'ReleaseSet') === true;
+  if (isOutage(status.pause) || (isOfSet && status.state === 'Aborted')) return [];
   if (status.state === 'Aborted')
     return [...command(state, page, 'Go on', `set-version ${name} ${spec.version}`), ...back];
   if (status.state !== 'Paused') return [];

@@ -9,6 +9,7 @@ import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read
 import { fleetCondition } from './table.ts';
 import { failingText, lateText, nextText, recoveredText } from '../../client/lines/fleetWhy.ts';
 import { commands, ending, holdLines } from './whyAdvice.ts';
+import { isOutage } from '../../engine/fleet/state/outage.ts';
 
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
 export function whyPage(state: FleetState & { causes: Causes }, page: Page): string[] {
@@ -74,7 +75,7 @@ function verdict(
       ...headline(
         page,
         subject,
-        ` waits for a decision: wave ${pause?.wave ?? wave} is paused for ${ageOf(pause?.at, page.now)}`,
+        ` waits for ${isOutage(pause) ? 'a cluster' : 'a decision'}: wave ${pause?.wave ?? wave} is paused for ${ageOf(pause?.at, page.now)}`,
         'bad',
       ),
       ...paragraph(page, pause?.message ?? '', ''),

@@ -12,7 +12,7 @@ import type { WhyRequest } from '../../client/why/readWhy.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 import { field, joinSections, type Page, paragraph, section } from '../../client/lines/page.ts';
 import { verdict } from './pages.ts';
-import { deletionOf } from '../../engine/sets/record.ts';
+import { deletionOf, PROVES_NOTHING } from '../../engine/sets/record.ts';
 
 const NAMED = 20;
 /** Reading the pods of a Release takes several requests. */
@@ -87,8 +87,10 @@ function headingOf({ state, hasNewer }: ApplicationRow): string {
   return `${state === 'Failed' ? 'has failed' : 'is stopped'}${hasNewer === true ? ', and a newer change waits' : ''}`;
 }
 
-function adviceFor({ name, state, release }: ApplicationRow): string {
+function adviceFor({ name, state, release, message = '' }: ApplicationRow): string {
   if (name.startsWith(deletionOf(''))) return 'Revert the removal, or decide:';
+  if (message.includes(PROVES_NOTHING))
+    return 'Its other Releases may be about to get the same fault, and no canary is left for it. Fix or revert them in one commit: any commit that changes all of them ends the stop. Or decide:';
   return state === 'Failed' && release !== undefined
     ? `Push a fix that changes ${release} and each other Release with the same fault, revert all of the change, or decide:`
     : `Push a commit that changes each of its held Releases and no other application, revert all of the change, or decide:`;

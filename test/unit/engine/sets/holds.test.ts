@@ -139,6 +139,38 @@ describe('After going back', () => {
   });
 });
 
+describe('During a pause', () => {
+  const paused = async (image: string) => {
+    const set = await running();
+    await set.push(images(image), WHILE_SOAKING);
+    set.act('Pause', {}, 10_000);
+    return set;
+  };
+
+  test.each([
+    ['2', ['eu', 'us'], '2 1 1'],
+    ['bad', ['staging'], '1 1 1'],
+  ])(
+    'the image %s is reverted in %j, and a resume does not bring it back',
+    async (image, clusters, expected) => {
+      const set = await paused(image);
+      await set.push(images(undefined, clusters));
+      set.act('Resume', {}, 0);
+      for (let step = 0; step < 30; step += 1) {
+        set.world.run(10_000);
+        expect(set.has('web')).toBe(expected);
+      }
+    },
+  );
+
+  test('a hotfix of another application is expedited alone', async () => {
+    const set = await paused('2');
+    await set.push({ 'db/image': '2' });
+    set.act('Expedite', { skipCanary: true }, 20_000);
+    expect([set.has('web'), set.has('db'), set.row('web')?.state]).toEqual(['2 1 1', '2 2 2', 'Stopped']);
+  });
+});
+
 describe('A later change', () => {
   test('waits for a rollout that is moving', async () => {
     const set = await running();
