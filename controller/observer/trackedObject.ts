@@ -111,6 +111,11 @@ export class TrackedObject {
     return this.#baseline?.uid ?? '';
   }
 
+  /** The UID with which it was last seen. */
+  get seenUid(): string | undefined {
+    return this.#seen?.uid;
+  }
+
   /** The resourceVersion with which it was last seen. */
   get seenVersion(): string | undefined {
     return this.#seen?.resourceVersion;

@@ -141,7 +141,7 @@ function areSeen({ services, release }: ReleaseRun, entries: readonly InventoryE
   const observed = services.observer.of(release);
   const states = entries.flatMap((entry) => {
     const tracked = isJob(entry) ? undefined : observed.get(entry);
-    return tracked === undefined ? [] : tracked.exists && tracked.uid === entry.uid;
+    return tracked === undefined ? [] : tracked.exists && tracked.seenUid === entry.uid;
   });
   return states.length > 0 && !states.includes(false);
 }
