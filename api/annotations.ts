@@ -62,6 +62,7 @@ export const SET_DIGEST = `${PREFIX}set-digest`;
 export const SET_REVISION = `${PREFIX}set-revision`;
 export const SET_ELEMENT = `${PREFIX}set-element`;
 export const SET_APPLICATION = `${PREFIX}set-application`;
+export const SET_UNVERIFIED = `${PREFIX}set-unverified`;
 export const SET_LEAVING = `${PREFIX}set-leaving`;
 export const SET_KEYS = `${PREFIX}set-keys`;
 export const SET_COMMITS = `${PREFIX}set-commits`;
@@ -302,6 +303,10 @@ const ON_RELEASES: readonly Row[] = [
     [SET_REVISION, 'the revision of its ReleaseSet that it was written from'],
     [SET_ELEMENT, 'the names of the elements that it was generated for'],
     [SET_APPLICATION, 'its application, if its ReleaseSet has `spec.application`'],
+    [
+      SET_UNVERIFIED,
+      'with `verify`: what its ReleaseSet has read for it without a signature, a commit or a digest',
+    ],
     [SET_LEAVING, 'the revision whose rollout has come to its deletion'],
     [SET_KEYS, 'its labels and annotations that come from the template'],
     [SET_COMMITS, 'the commits of its source and values, if those of its revision could not be fetched'],

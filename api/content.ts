@@ -1,7 +1,8 @@
 import { dataKey, secretRef } from './fragments.ts';
-import { DEFAULTS } from './limits.ts';
+import { DEFAULTS, MAX_DEPENDENCIES } from './limits.ts';
 import {
   boolean,
+  digest,
   duration,
   freeForm,
   integer,
@@ -266,6 +267,16 @@ export const content = object('How the source is rendered into objects.', {
         }),
         secretRef: optional(secretRef('As for a source at that address.')),
         verify: optional(remoteVerify),
+        charts: optional(
+          list(
+            'Charts at that address that are fixed by their digests. A source with verify may depend on these without a signature.',
+            object('A chart.', {
+              name: string('Its name.', 253),
+              digest: digest('The digest of its archive.'),
+            }),
+            { maxItems: MAX_DEPENDENCIES },
+          ),
+        ),
       }),
       { maxItems: 32 },
     ),

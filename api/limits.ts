@@ -139,3 +139,7 @@ export const MAX_LOOKED_UP_KINDS = 20;
 
 /** Characters of the name of a signer. */
 export const MAX_SIGNER = 512;
+
+/** The unverified fields that a status names, and the length of each. */
+export const MAX_UNVERIFIED = 16;
+export const MAX_UNVERIFIED_TEXT = 64;

@@ -10,6 +10,8 @@ import {
   MAX_UNFINISHED,
   MAX_BASES,
   MAX_SIGNER,
+  MAX_UNVERIFIED,
+  MAX_UNVERIFIED_TEXT,
   MAX_ACTOR,
   MAX_AWAITED,
   MAX_UNPRUNED,
@@ -221,6 +223,12 @@ const arrival = object(
   },
 );
 
+const unverified = list(
+  'With `signer`: what else was fetched, without a signature, a commit or a digest.',
+  string('A field of the Release, or of its set.', MAX_UNVERIFIED_TEXT),
+  { maxItems: MAX_UNVERIFIED },
+);
+
 const JOB_RESULTS = ['Complete', 'Failed', 'Unknown', 'Due'] as const;
 
 const job = object('A finished Job of one render.', {
@@ -241,6 +249,7 @@ const historyEntry = object('A render that was applied.', {
   renderRef: renderRef(),
   revision: revision(),
   signer: optional(string('With `verify`: who has signed the revision.', MAX_SIGNER)),
+  unverified: optional(unverified),
   appliedAt: time('When the render was applied.'),
   by: optional(actor('The user who requested the sync.')),
   command: optional(
@@ -456,6 +465,7 @@ export const releaseStatus = object('Observed state of the Release; written only
       revision: revision(),
       fetchedAt: time('When.'),
       signer: optional(string('With `verify`: who has signed the revision.', MAX_SIGNER)),
+      unverified: optional(unverified),
       bases: optional(
         list(
           'The remote bases and files of its kustomization.',

@@ -17,6 +17,7 @@ import { Provider } from './login/provider.ts';
 import { ensureCookieKey, readClient } from './login/secrets.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';
 import { answer } from './server.ts';
+import { Logouts } from './login/logouts.ts';
 
 const MAX_CONNECTIONS = 2_000;
 
@@ -32,6 +33,7 @@ async function run(options: Options, signal: AbortSignal): Promise<void> {
     provider: new Provider(settings, () => readClient(client, { namespace, name: settings.secret })),
     teams: new Teams(home, { only: options.releasesNamespace, warn: (text) => log.warn(text) }),
     previews: new Previews(home),
+    logouts: new Logouts(),
   };
   const server = createServer((request, response) => void answer(services, request, response));
   server.maxConnections = MAX_CONNECTIONS;

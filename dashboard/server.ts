@@ -9,16 +9,18 @@ import { dataRoutes } from '../client/dashboard/routes.ts';
 import { type Home, sessionAs } from './data/identity.ts';
 import type { Previews } from './data/previews.ts';
 import type { Teams } from './data/teams.ts';
-import type { Login } from './login/cookies.ts';
+import type { Cookies, Login } from './login/cookies.ts';
 import { beginLogin, endLogin, type LoginServices } from './login/flow.ts';
 import { Notice, noticePage } from './login/notice.ts';
 import { CALLBACK } from './login/provider.ts';
+import type { Logouts } from './login/logouts.ts';
 
 interface Services extends LoginServices {
   home: Home;
   files: Routes['files'];
   teams: Teams;
   previews: Previews;
+  logouts: Logouts;
 }
 
 /** A login leads back only to such a path, and so never to another site. */
@@ -75,7 +77,7 @@ async function answerFile(
   const isPage = PAGE.test(path);
   const file = files[isPage ? '/' : path];
   if (file === undefined) throw new Notice(404, 'This page does not exist', 'Check its address.');
-  const login = isPage ? await cookies.readLogin(request) : undefined;
+  const login = isPage ? await loginOf(services, request) : undefined;
   if (login === 'invalid') {
     cookies.clearLogin(response);
     throw new Notice(
@@ -99,9 +101,10 @@ async function answerData(
   const origin = headers.origin ?? (method === 'GET' ? url.origin : undefined);
   if (origin !== url.origin || headers[TOKEN_HEADER] === undefined)
     throw new Notice(403, 'Only the page itself may ask', `Open it at ${url.origin}.`);
-  const login = await services.cookies.readLogin(request);
+  const login = await loginOf(services, request);
   if (typeof login === 'string') throw new Notice(401, 'You are not logged in', 'Reload the page.');
   if (method === 'POST' && url.pathname === '/api/logout') {
+    services.logouts.add(login);
     services.cookies.clearLogin(response);
     send(response, 200, { type: 'application/json', content: '{"ok":true}' });
     return;
@@ -111,16 +114,26 @@ async function answerData(
   if (!response.closed) await route(request, response, url);
 }
 
+async function loginOf(
+  { cookies, logouts }: Services,
+  request: IncomingMessage,
+): ReturnType<Cookies['readLogin']> {
+  const login = await cookies.readLogin(request);
+  return typeof login === 'object' && logouts.has(login) ? 'absent' : login;
+}
+
 /** The answer is cut off when the login ends, or when the rights of its groups change. */
 async function routesFor(
-  { teams, previews, home, settings }: Services,
+  { teams, previews, logouts, home, settings }: Services,
   login: Login,
   response: ServerResponse,
 ): Promise<Routes['data']> {
   const cut = (): void => void response.destroy();
   const timer = setTimeout(cut, login.endsAt - Date.now()).unref();
   const team = teams.join(login.groups, cut);
+  const forget = logouts.onEnd(login, cut);
   finished(response, () => {
+    forget();
     clearTimeout(timer);
     team.leave();
   });

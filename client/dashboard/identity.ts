@@ -19,3 +19,7 @@ export async function lackedRight(
   const may = await hasRight(client, { group, resource: plural, verb, ...at });
   return may ? undefined : `${verb} ${plural} in ${at.namespace}`;
 }
+
+export async function maySeeVersions(client: KubeClient, namespace: string): Promise<boolean> {
+  return await hasRight(client, { resource: 'secrets', verb: 'list', namespace });
+}

@@ -4,6 +4,7 @@ import type { Severity } from '../../engine/pods/podState.ts';
 import type { Standing, StateName } from '../../engine/summary/standing.ts';
 import type { Version } from '../../engine/rollout/versions.ts';
 import type { Wish } from './wish.ts';
+import type { ApplicationRow } from '../../api/set.ts';
 
 // What the server sends to the page. Times are RFC 3339, of the clock of the API server.
 
@@ -76,6 +77,9 @@ export interface SetGrid {
   isReady: boolean;
   hasFailed: boolean;
   summary: string;
+  /** The other lines of `set why`. */
+  reasons: string[];
+  applications: ApplicationLine[];
   /** The variable of the first generator. */
   corner: string;
   columns: string[];
@@ -87,6 +91,25 @@ export interface SetGrid {
   /** Rows and columns that were not sent. */
   more: number;
 }
+
+export interface ApplicationLine extends Pick<ApplicationRow, 'name' | 'state' | 'updated' | 'releases'> {
+  message: string;
+  /** Set if it is held: what to do, and the commands that decide. */
+  advice?: { text: string; commands: string[] };
+}
+
+/** The objects of a Release that exist, and that the person may list. */
+export interface LiveObjects {
+  objects: { kind: string; namespace: string; name: string; createdAt: string; command: string }[];
+  /** Objects that were not sent. */
+  more: number;
+  /** The kinds that the person may not list. */
+  hidden: string[];
+}
+
+/** Stored versions are Secrets. */
+export const NEEDS_SECRETS =
+  'The content of versions is stored in Secrets, so your view does not include it.';
 
 export interface WaveObject extends ObjectKey {
   /** `Applied` if health is not checked; `Pending` if this version has not reached it yet. */
@@ -137,6 +160,9 @@ export interface TroubledObject {
 }
 
 export interface HistoryLine extends Version {
+  /** The page of its commit at the Git host. */
+  link?: string;
+  signature?: string;
   isCurrent: boolean;
   isHealthy: boolean;
 }
@@ -207,6 +233,9 @@ export interface ReleasePage extends Detail {
   type: 'release';
   revision: string;
   revisionAt?: string;
+  signature?: string;
+  /** The person may not read the stored versions. */
+  lacksSecrets?: boolean;
   waves: WaveLine[];
   objects: TroubledObject[];
   history: HistoryLine[];

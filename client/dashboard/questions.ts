@@ -9,6 +9,8 @@ import type { Session } from '../session/session.ts';
 import { PLAIN, refusal } from './actions.ts';
 import { differencesOf } from './differences.ts';
 import { previewOf } from './preview.ts';
+import { maySeeVersions } from './identity.ts';
+import { NEEDS_SECRETS } from './protocol.ts';
 
 export interface Question {
   about: keyof typeof ANSWERS;
@@ -44,8 +46,17 @@ const ANSWERS: Record<'preview' | 'changes' | 'differences' | 'objects', Answer>
   }),
 };
 
+/** The advice of the commands is to ask for Secrets, which would give a viewer each password of the namespace. */
 export async function answerQuestion(session: Session, question: Question): Promise<object> {
-  return await ANSWERS[question.about]({ ...session, namespace: question.namespace }, question).catch(
-    refusal,
-  );
+  const { about, namespace } = question;
+  const calm = { ok: false, text: NEEDS_SECRETS };
+  const answer = async (): Promise<object> => {
+    const hasSecrets = await maySeeVersions(session.client, namespace);
+    if (!hasSecrets && about !== 'preview') return calm;
+    return await ANSWERS[about]({ ...session, namespace }, question).catch((error: unknown) => {
+      const refused = refusal(error);
+      return !hasSecrets && /\bsecrets?\b/i.test(refused.text) ? calm : refused;
+    });
+  };
+  return await answer().catch(refusal);
 }

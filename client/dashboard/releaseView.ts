@@ -29,6 +29,8 @@ import { versionName } from '../text/versions.ts';
 import { readWaveObjects } from './waveObjects.ts';
 import { hidingFor } from '../pods/hiding.ts';
 import { hasOwnRevisions } from '../../engine/source/place.ts';
+import { signatureText } from '../text/signature.ts';
+import { commitLink } from './commitLink.ts';
 
 /** Objects of which the page names the health. */
 const NAMED = 20;
@@ -38,7 +40,11 @@ const CAUSES = 5;
 export async function releaseView(
   watched: Watched,
   release: Release,
-  { lacks, member }: { lacks: string | undefined; member: Membership | undefined },
+  {
+    lacks,
+    hasSecrets,
+    member,
+  }: { lacks: string | undefined; hasSecrets: boolean; member: Membership | undefined },
 ): Promise<ReleasePage> {
   const now = watched.now();
   const [inventory, hide] = await Promise.all([
@@ -66,7 +72,8 @@ export async function releaseView(
     waves: report.waves.map((wave) => waveLine(wave, objectsOf(wave))),
     objects: looked.objects.slice(0, NAMED).map((object) => objectLine(object, flags)),
     history: historyOf(release),
-    ...comparedIn(release),
+    ...(hasSecrets ? comparedIn(release) : { lacksSecrets: true }),
+    ...signatureIn(source ?? {}),
     causes: rollbackCauses(release).slice(0, -1).slice(0, CAUSES),
     edits: (release.status?.allowedDrift ?? []).map(editLine),
     ...(member !== undefined && { member }),
@@ -149,6 +156,11 @@ function editLine(allowance: AllowedDrift): EditLine {
   };
 }
 
+function signatureIn(version: Parameters<typeof signatureText>[0]): { signature?: string } {
+  const text = signatureText(version);
+  return text === undefined ? {} : { signature: printable(text) };
+}
+
 /** If a render was applied several times, its newest entry counts. */
 function historyOf(release: Release): HistoryLine[] {
   const versions = versionsOf(release);
@@ -156,6 +168,8 @@ function historyOf(release: Release): HistoryLine[] {
   const healthy = versions.find(({ renderRef }) => renderRef === lastHealthy?.renderRef);
   return versions.map((version, index) => ({
     ...version,
+    ...signatureIn(version),
+    ...defined({ link: commitLink(release.spec.source.git?.url, version.revision) }),
     revision: hasOwnRevisions(release.spec.source) ? shortRevision(version.revision) : '',
     ...(version.by !== undefined && { by: printable(version.by) }),
     ...(version.message !== undefined && { message: shortDigest(printable(version.message.slice(0, 600))) }),

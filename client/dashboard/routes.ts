@@ -6,13 +6,14 @@ import { overviewOf } from './overview.ts';
 import type { ActionRequest, ActionResult, Hello, Offer } from './protocol.ts';
 import { bodyOf, type Route, sendJson, InvalidRequest } from './http.ts';
 import { type Stream, Tab, type View } from './tab.ts';
-import { fleetOf, framed, releaseOf } from './views.ts';
+import { fleetOf, framed, releaseOf, setOf } from './views.ts';
 import type { Watched } from './watched.ts';
 import type { Wish } from './wish.ts';
 import { podLines } from './waveObjects.ts';
 import { answerQuestion, type Question } from './questions.ts';
 import { readPlace, readValue, readObjectKey } from './request.ts';
 import { jsonObjectIn } from '../../api/json.ts';
+import { liveObjectsOf } from './liveObjects.ts';
 
 /** In a shared dashboard, the watches are those of several people, and this is the one who asks. */
 interface Visitor {
@@ -67,6 +68,10 @@ export function dataRoutes(
         await podLines(session(), watched.release(namespace, name), readObjectKey(searchParams)),
       );
     },
+    'GET /api/live': async (_, response, { searchParams }) => {
+      const { namespace, name } = readPlace(searchParams);
+      sendJson(response, await liveObjectsOf(session(), watched.release(namespace, name)).catch(refusal));
+    },
     'POST /api/action': async (request, response) => {
       const action = jsonObjectIn<ActionRequest>(await bodyOf(request));
       if (action === undefined) throw new InvalidRequest('the action is not a JSON object');
@@ -79,8 +84,9 @@ function viewOf(watched: Watched, stream: Stream, query: URLSearchParams): View 
   // These are only looked up among the watched objects. For a mistyped address, the page says that there is none.
   const at = { namespace: readValue(query, 'namespace'), name: readValue(query, 'name') };
   const find = readValue(query, 'find', /^/).trim().toLowerCase();
-  const page = readValue(query, 'page', /^(?:overview|release|fleet|)$/);
+  const page = readValue(query, 'page', /^(?:overview|release|fleet|set|)$/);
   if (page === 'release') return releaseOf(watched, stream, at);
+  if (page === 'set') return setOf(watched, at);
   if (page === 'fleet') return fleetOf(watched, at, find);
   return overviewOf(watched, stream, { find, more: Number(readValue(query, 'more', /^\d{0,4}$/)) });
 }

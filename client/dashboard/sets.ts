@@ -3,13 +3,14 @@ import { SET_REASONS, type SetReason } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
-import type { ReleaseSet } from '../../api/set.ts';
+import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
 import { culpritsOf, gridOf, originOf } from '../sets/read.ts';
 import { printable } from '../text/text.ts';
 import { STATES } from '../../engine/summary/standing.ts';
 import { readyOf } from '../lines/setReady.ts';
-import type { SetGrid, Sets } from './protocol.ts';
+import type { ApplicationLine, SetGrid, Sets } from './protocol.ts';
 import { standingNow } from './rows.ts';
+import { adviceFor, waysOut } from '../sets/waysOut.ts';
 
 const MAX = { rows: 50, columns: 12 };
 const ORDER = Object.keys(STATES);
@@ -39,12 +40,15 @@ function gridFor(set: ReleaseSet, releases: readonly Release[]): SetGrid {
   );
   const shown = neediest(rows, MAX.rows, ({ cells }) => cells.flat());
   const { isReady, reason, message } = readyOf(set);
+  const [summary = '', ...reasons] = message.split('\n');
   return {
     namespace: set.metadata.namespace ?? '',
     name: set.metadata.name,
     isReady,
     hasFailed: Object.hasOwn(SET_REASONS, reason) && SET_REASONS[reason as SetReason].isFailure,
-    summary: printable(message.split('\n')[0] ?? ''),
+    summary: printable(summary),
+    reasons: reasons.filter((line) => !line.startsWith('kubectl convoy set ')).map(printable),
+    applications: (set.status?.applications ?? []).map((row) => applicationLine(set, row)),
     corner: set.spec.generators[0]?.as ?? '',
     columns: indexes.map((index) => printable(columns[index] ?? '')),
     rows: shown.map(({ name, cells }) => ({
@@ -57,6 +61,23 @@ function gridFor(set: ReleaseSet, releases: readonly Release[]): SetGrid {
       ),
     })),
     more: rows.length - shown.length + columns.length - indexes.length,
+  };
+}
+
+function applicationLine({ metadata }: ReleaseSet, row: ApplicationRow): ApplicationLine {
+  const { name, state, updated, releases, message = '', isHeld = false } = row;
+  const { on, back } = waysOut(metadata, row);
+  const advice = {
+    text: printable(adviceFor(row)),
+    commands: [on, ...(back === undefined ? [] : [back])].map(printable),
+  };
+  return {
+    name: printable(name),
+    state,
+    updated,
+    releases,
+    message: printable(message),
+    ...(isHeld && { advice }),
   };
 }
 

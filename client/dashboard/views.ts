@@ -1,6 +1,6 @@
 import type { ObjectName } from '../../kube/client.ts';
 import { fleetView } from './fleetView.ts';
-import { lackedRight } from './identity.ts';
+import { lackedRight, maySeeVersions } from './identity.ts';
 import { PodChanges } from './podChanges.ts';
 import type { Hello, Message } from './protocol.ts';
 import { releaseView } from './releaseView.ts';
@@ -8,6 +8,7 @@ import type { Stream, View } from './tab.ts';
 import { type Outage, outageOf, type Watched } from './watched.ts';
 import { hasPods } from '../../kube/find.ts';
 import { membershipOf } from './membership.ts';
+import { setsOf } from './sets.ts';
 
 const RETRY_MS = 3_000;
 
@@ -70,6 +71,7 @@ export function framed(
 export function releaseOf(watched: Watched, stream: Stream, at: Required<ObjectName>): View {
   const { client } = watched.session;
   const lacks = askedOnce(() => lackedRight(client, 'patch', 'Release', at));
+  const hasSecrets = askedOnce(() => maySeeVersions(client, at.namespace));
   const pods = new PodChanges(client, stream);
   const fresh = onlyNew();
   let shown = '';
@@ -87,7 +89,9 @@ export function releaseOf(watched: Watched, stream: Stream, at: Required<ObjectN
             JSON.stringify(member),
           ].join();
     if (version === shown) return [];
-    const page = release && (await releaseView(watched, release, { lacks: await lacks(), member }));
+    const page =
+      release &&
+      (await releaseView(watched, release, { lacks: await lacks(), hasSecrets: await hasSecrets(), member }));
     shown = version;
     const edited =
       release?.spec.clusterRef === undefined ? (release?.status?.allowedDrift ?? []).filter(hasPods) : [];
@@ -105,6 +109,17 @@ export function fleetOf(watched: Watched, at: Required<ObjectName>, find: string
     const known = watched.fleet(at.namespace, at.name);
     const page = known && fleetView(known, { lacks: await lacks(), find, ailing: watched.ailing() });
     return fresh(page ?? gone(at), 'page');
+  };
+}
+
+/** One ReleaseSet with its Releases. */
+export function setOf(watched: Watched, at: Required<ObjectName>): View {
+  const fresh = onlyNew();
+  return () => {
+    const own = watched
+      .sets()
+      .filter(({ metadata }) => metadata.namespace === at.namespace && metadata.name === at.name);
+    return fresh(own.length === 0 ? gone(at) : setsOf(own, watched.releases()), 'page');
   };
 }
 

@@ -57,6 +57,6 @@ export function withFlags(command: string, flags: readonly string[]): string {
   return [command, ...flags.map(quoted)].join(' ');
 }
 
-function quoted(word: string): string {
+export function quoted(word: string): string {
   return /^[\w./:@=+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }

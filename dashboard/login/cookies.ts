@@ -1,5 +1,5 @@
 // All state of a login is in encrypted cookies, so replicas share nothing but the key. No cookie has a token of the provider.
-import { hash } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { EncryptJWT, errors, jwtDecrypt, type JWTPayload } from 'jose';
 import type { DashboardSettings } from '../../api/dashboard.ts';
@@ -13,6 +13,7 @@ const HEADER = { alg: 'dir', enc: 'A256GCM' };
 
 /** Its groups are only the listed ones. */
 export interface Login extends Person {
+  id: string;
   /** In milliseconds since the epoch. */
   endsAt: number;
 }
@@ -40,16 +41,25 @@ export class Cookies {
   }
 
   async writeLogin(response: Answer, { name, groups }: Person, seconds = LOGIN_SECONDS): Promise<void> {
-    await this.#write(response, LOGIN, { name, groups: groups.map(shortId).join() }, seconds);
+    await this.#write(
+      response,
+      LOGIN,
+      { name, groups: groups.map(shortId).join(), jti: randomUUID() },
+      seconds,
+    );
   }
 
   /** A login that has expired, or whose groups are no longer listed, is `absent`. */
   async readLogin(request: Sent): Promise<Login | 'absent' | 'invalid'> {
-    const read = await this.#read<{ name: string; groups: string; exp: number }>(request, LOGIN);
+    const read = await this.#read<{ name: string; groups: string; exp: number; jti?: string }>(
+      request,
+      LOGIN,
+    );
     if (typeof read === 'string') return read;
     const ids = new Set(read.groups.split(','));
     const groups = this.#settings.groups.filter((group) => ids.has(shortId(group)));
-    return groups.length === 0 ? 'absent' : { name: read.name, groups, endsAt: read.exp * 1000 };
+    const { name, exp, jti: id = `${exp} ${name}` } = read;
+    return groups.length === 0 ? 'absent' : { id, name, groups, endsAt: exp * 1000 };
   }
 
   clearLogin(response: Answer): void {

@@ -6,6 +6,7 @@ import { WebAgent } from '../../runtime/web/agent.ts';
 import { exchange, headerOf } from '../../runtime/web/exchange.ts';
 import { Notice } from './notice.ts';
 import type { Client } from './secrets.ts';
+import { isMap } from '../../engine/objects/value.ts';
 
 export const CALLBACK = '/auth/callback';
 
@@ -14,6 +15,9 @@ const MAX_ANSWER = 1024 * 1024;
 const MAX_NAME = 200;
 /** Short, so that a new client secret counts soon, and a provider that is down is noticed before the redirect. */
 const DISCOVERED_MS = 5_000;
+
+/** `groups` is not in the standard, and a provider may refuse a scope that it does not know. */
+const SCOPES = ['openid', 'email', 'profile', 'groups'];
 
 export interface Person {
   name: string;
@@ -35,7 +39,7 @@ export class Provider {
       fetchMethod: async (issuer) => {
         const { id, secret } = await readClient();
         return await oidc
-          .discovery(new URL(issuer), id, secret, undefined, { [oidc.customFetch]: this.#fetch })
+          .discovery(new URL(issuer), id, secret, authenticating(secret), { [oidc.customFetch]: this.#fetch })
           .catch(unavailable);
       },
     });
@@ -43,7 +47,11 @@ export class Provider {
 
   /** @returns where to send the browser, and what its return is compared with @throws Notice */
   async begin(): Promise<{ url: URL; checks: Checks }> {
-    const { url, issuer, scopes = 'openid email profile groups' } = this.#settings;
+    const { url, issuer, scopes } = this.#settings;
+    const config = await this.#discovered.forceFetch(issuer);
+    const { scopes_supported: known = SCOPES } = config.serverMetadata();
+    const wanted =
+      scopes?.split(/[\s,]+/) ?? SCOPES.filter((scope) => scope !== 'groups' || known.includes(scope));
     const checks = {
       state: oidc.randomState(),
       nonce: oidc.randomNonce(),
@@ -51,13 +59,13 @@ export class Provider {
     };
     const parameters = {
       redirect_uri: url + CALLBACK,
-      scope: [...new Set(['openid', ...scopes.split(/[\s,]+/)])].join(' '),
+      scope: [...new Set(['openid', ...wanted])].join(' '),
       state: checks.state,
       nonce: checks.nonce,
       code_challenge: await oidc.calculatePKCECodeChallenge(checks.verifier),
       code_challenge_method: 'S256',
     };
-    return { checks, url: oidc.buildAuthorizationUrl(await this.#discovered.forceFetch(issuer), parameters) };
+    return { checks, url: oidc.buildAuthorizationUrl(config, parameters) };
   }
 
   /** @returns the person, with all groups that the provider has sent @throws Notice */
@@ -74,7 +82,8 @@ export class Provider {
     const own: Partial<oidc.IDToken> = tokens.claims() ?? {};
     // Some providers keep their ID tokens small.
     const asksMore =
-      !(nameClaim in own && groupsClaim in own) && config.serverMetadata().userinfo_endpoint !== undefined;
+      !(nameClaim in own && (groupsClaim in own || '_claim_names' in own)) &&
+      config.serverMetadata().userinfo_endpoint !== undefined;
     const more = asksMore
       ? await oidc.fetchUserInfo(config, tokens.access_token, own.sub ?? '').catch(refused)
       : {};
@@ -99,19 +108,42 @@ export class Provider {
   };
 }
 
+/** Basic is the default of the standard. The library would also encode `-` and `_` in it, which some providers do not decode. */
+function authenticating(secret: string): oidc.ClientAuth {
+  return (server, client, body, headers) => {
+    if (server.token_endpoint_auth_methods_supported?.includes('client_secret_post') === true)
+      return oidc.ClientSecretPost(secret)(server, client, body, headers);
+    headers.set(
+      'authorization',
+      `Basic ${btoa([client.client_id, secret].map(encodeURIComponent).join(':'))}`,
+    );
+  };
+}
+
+/** By the rules of Kubernetes. */
 function readPerson(claims: Record<string, unknown>, nameClaim: string, groupsClaim: string): Person {
   const { [nameClaim]: name, [groupsClaim]: groups, email_verified: isVerified } = claims;
-  if (isVerified === false || isVerified === 'false')
+  if (nameClaim === 'email' && isVerified !== undefined && isVerified !== true && isVerified !== 'true')
     throw new Notice(
       403,
       'Your email address is not verified',
-      'Verify it at your provider, and log in again.',
+      'Verify it at your provider, and log in again.\nAn administrator can name people by another claim with --oidc-name-claim.',
     );
   if (typeof name !== 'string' || !/^\P{Cc}+$/u.test(name.trim()) || name.length > MAX_NAME)
     throw new Notice(
       403,
       'Your provider has not sent your name',
       `The dashboard needs the claim ${nameClaim}, and has got ${Object.keys(claims).join(', ')}.\nAn administrator can choose another claim with --oidc-name-claim.`,
+    );
+  const elsewhere = claims['_claim_names'];
+  if (
+    groups === undefined &&
+    ((isMap(elsewhere) && groupsClaim in elsewhere) || claims['hasgroups'] === true)
+  )
+    throw new Notice(
+      403,
+      'You are in too many groups',
+      'Your provider has sent a link in place of them, which the dashboard does not follow.\nAsk an administrator to let it send only the groups that are assigned to this application.',
     );
   return { name: name.trim(), groups: [groups].flat().filter((group) => typeof group === 'string') };
 }

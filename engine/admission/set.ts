@@ -8,6 +8,7 @@ import { ExpansionError } from '../sets/errors.ts';
 import { reviewFleet } from './fleet.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { isMap, omit } from '../objects/value.ts';
+import { trustOf, unverifiedGenerators } from '../source/fetches.ts';
 
 const IDLE_CANARY = 'spec.canary has no effect: it';
 const FOR_NEWCOMERS = 'spec.canary only holds back new applications: in a rollout, it';
@@ -29,7 +30,7 @@ export async function reviewSet(object: KubeObject): Promise<Review> {
     if (!(error instanceof ExpansionError)) throw error;
     return { problems: [error.message], warnings: [] };
   }
-  if (set.spec.fleet === undefined) return review;
+  if (set.spec.fleet === undefined) return { ...review, warnings: [...review.warnings, ...unsigned(set)] };
   const { name, namespace = '' } = set.metadata;
   const fleet = {
     apiVersion: API_VERSION,
@@ -48,10 +49,22 @@ export async function reviewSet(object: KubeObject): Promise<Review> {
     warnings: [
       ...warnings.map(inSet),
       ...bypassing(set),
+      ...unsigned(set),
       ...(guessesApplications(set) ? [GUESSED] : []),
       ...(set.spec.fleet.requires === undefined ? [] : [NEVER_MET]),
     ],
   };
+}
+
+function unsigned(set: ReleaseSet): string[] {
+  if (trustOf(set.spec.template.spec['source']) !== 'Verified') return [];
+  return unverifiedGenerators(set).map(
+    (field) =>
+      `${field} is not verified, although the template has verify, so a change without a signature can change or delete Releases: ` +
+      (field.endsWith('.image')
+        ? 'put the tag into a signed source'
+        : 'add verify to it, or name a commit or a digest'),
+  );
 }
 
 /** What a Release reads by itself, and not from its revision. */

@@ -13,6 +13,7 @@ import {
   type Surroundings,
 } from './imported.ts';
 import { textsOf, marksIn } from './kustomizeSettings.ts';
+import { withSignatures } from './argoSignatures.ts';
 
 const SKIP = 'argocd.argoproj.io/skip-reconcile';
 /** Without the annotation, which a set removes, Argo CD adds the finalizers of delete hooks again. */
@@ -42,7 +43,8 @@ export function importSource(from: Foreign, around: Surroundings, part: number):
   const home = namespace ?? metadata.namespace ?? '';
   const rendered = argoContent(spec, { from, around, namespace: home, part });
   if (rendered === undefined) return { from, release: undefined, findings, steps: {} };
-  const { source, content, prepare = [], standIns = [] } = rendered;
+  const { prepare = [], standIns = [] } = rendered;
+  const { source, content, keys } = withSignatures(spec, around, { ...rendered, namespace: home });
   const policy = spec.at('syncPolicy');
   const automated = policy.at('automated');
   const isAutomatic = policy.has('automated') && automated.flag('enabled') !== false;
@@ -102,7 +104,7 @@ export function importSource(from: Foreign, around: Surroundings, part: number):
     });
   spec.reportRest();
   const steps = {
-    prepare: [...(clusterRef === undefined ? [] : [createNamespaceStep(home)]), ...prepare],
+    prepare: [...(clusterRef === undefined ? [] : [createNamespaceStep(home)]), ...prepare, ...keys],
     // First for all of them: an Application of Applications would put the finalizers back, and they would delete the objects.
     stop: [
       [

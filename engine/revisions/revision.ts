@@ -7,6 +7,7 @@ import {
   SET_KEYS,
   SET_LABEL,
   SET_REVISION,
+  SET_UNVERIFIED,
 } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
@@ -36,7 +37,7 @@ export function withDigest(
   pinned: Release['spec'],
   contents: readonly string[],
 ): Release {
-  const own = omit(metadata.annotations ?? {}, SET_ELEMENT, SET_APPLICATION);
+  const own = omit(metadata.annotations ?? {}, SET_ELEMENT, SET_APPLICATION, SET_UNVERIFIED);
   const digest = hash('sha256', canonicalJson([metadata.labels, own, spec, contents])).slice(0, 32);
   return {
     ...type,

@@ -1,7 +1,7 @@
 import type { HistoryEntry, Release, ReleaseStatus, Unfinished } from '../../api/release.ts';
 
 /** A render at the time at which it reached the cluster. */
-export interface Version {
+export interface Version extends Pick<HistoryEntry, 'signer' | 'unverified'> {
   renderRef: string;
   revision: string;
   /** RFC 3339. */

@@ -10,6 +10,7 @@ import { HELD } from '../revisions/revision.ts';
 import { compileTemplate, compileValue, type Scope, type Template, type Variables } from './template.ts';
 import { Budget, BudgetError } from './budget.ts';
 import { ExpansionError } from './errors.ts';
+import { markOfSet } from '../source/fetches.ts';
 
 /** A generator with its expressions replaced. */
 export type Query = Omit<SetGenerator, 'as'>;
@@ -109,7 +110,7 @@ export function* expand(set: ReleaseSet): Generator<Query | undefined, Generated
       throw new ExpansionError(
         `spec.template.metadata.name: ${nameOf(other)} and ${nameOf(row)} both get the name ${name}: use each generator in the name`,
       );
-    made.set(name, { ...row, release });
+    made.set(name, { ...row, release: withAnnotations(release, markOfSet(set, release)) });
     if (made.size > MAX_ELEMENTS)
       throw new ExpansionError(`spec.generators: more than ${MAX_ELEMENTS} Releases: split the set`);
   }
@@ -118,6 +119,12 @@ export function* expand(set: ReleaseSet): Generator<Query | undefined, Generated
       `spec.generators: they give no element: correct them, or annotate the set with ${ALLOW_EMPTY}=true`,
     );
   return Array.from(made.values(), ({ release, origins }) => ({ release, origins }));
+}
+
+function withAnnotations(release: Release, more: Record<string, string>): Release {
+  if (Object.keys(more).length === 0) return release;
+  const { metadata } = release;
+  return { ...release, metadata: { ...metadata, annotations: { ...metadata.annotations, ...more } } };
 }
 
 function* multiplied(

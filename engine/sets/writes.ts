@@ -1,3 +1,4 @@
+import { SET_UNVERIFIED } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { withSync } from '../members/set.ts';
 import { digestOf, isEdited, type Revision, revisionNameOf, written } from '../revisions/revision.ts';
@@ -97,7 +98,18 @@ function storedFor(
 export function corrected(scene: Scene, member: Release, good?: Release): Release[] {
   const same = [scene.latest.releases.get(nameOf(member))].find((wanted) => isSameContent(wanted, member));
   const stored = storedFor(scene, member, good);
-  const own = stored && withLiveCommits(stored, member, same);
+  const own = stored && withLatestTrust(withLiveCommits(stored, member, same), same);
   if (own === undefined || member.metadata.deletionTimestamp !== undefined) return [];
   return isEdited(member, own) ? [written(member, own, revisionNameOf(member) ?? '')] : [];
+}
+
+/** A generator can gain or lose its `verify` without changing what it generates. */
+function withLatestTrust(stored: Release, same: Release | undefined): Release {
+  const { metadata } = stored;
+  const latest = same?.metadata.annotations?.[SET_UNVERIFIED];
+  if (latest === undefined || latest === metadata.annotations?.[SET_UNVERIFIED]) return stored;
+  return {
+    ...stored,
+    metadata: { ...metadata, annotations: { ...metadata.annotations, [SET_UNVERIFIED]: latest } },
+  };
 }

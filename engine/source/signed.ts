@@ -2,6 +2,7 @@
 import type { Content, Source, Verify } from '../../api/release.ts';
 import { omit } from '../objects/value.ts';
 import { SourceError } from './fetched.ts';
+import { trustOf } from './fetches.ts';
 
 export function verifyIn({ git, oci, chart }: Source): Verify | undefined {
   return (git ?? oci ?? chart)?.verify;
@@ -20,11 +21,13 @@ export function withVerify(source: Source, verify: Verify | undefined): Source |
     : { oci: { ...oci, ...ofArtifact } };
 }
 
-/** Gives a source the `verify` of the entry of `content.remotes` that permits it. @throws SourceError */
+/** Gives a source the `verify` and the digest of the entry of `content.remotes` that permits it. @throws SourceError */
 export function verifiedAsIn(
-  { url, verify }: NonNullable<Content['remotes']>[number],
-  source: Source,
+  { url, verify, charts = [] }: NonNullable<Content['remotes']>[number],
+  given: Source,
 ): Source {
+  const { digest } = charts.find(({ name }) => name === given.chart?.name) ?? {};
+  const source = given.chart && digest !== undefined ? { chart: { ...given.chart, digest } } : given;
   const verified = withVerify(source, verify);
   if (verified !== undefined) return verified;
   throw new SourceError(
@@ -34,9 +37,10 @@ export function verifiedAsIn(
 
 /** A signature of the source would mean nothing if the source could name content that others can change. @throws SourceError */
 export function refuseUnsigned(own: Source, remote: Source): void {
-  if (verifyIn(own) === undefined || verifyIn(remote) !== undefined || remote.git?.commit !== undefined)
-    return;
-  throw new SourceError(
-    'the signature of the source does not cover it: name a full commit, add verify to its entry of spec.content.remotes, or copy it into the source',
-  );
+  if (verifyIn(own) === undefined || trustOf(remote) !== 'Unverified') return;
+  const fix =
+    remote.chart === undefined
+      ? 'name a full commit, add verify to its entry of spec.content.remotes'
+      : `add verify to its entry of spec.content.remotes, or there the digest of its archive as charts: [{name: ${remote.chart.name}, digest: sha256:…}]`;
+  throw new SourceError(`the signature of the source does not cover it: ${fix}, or copy it into the source`);
 }

@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { DEFAULTS, MAX_AWAITED, MAX_NOT_RESTORED, MAX_WAVES } from '../../api/limits.ts';
+import {
+  DEFAULTS,
+  MAX_AWAITED,
+  MAX_NOT_RESTORED,
+  MAX_UNVERIFIED,
+  MAX_UNVERIFIED_TEXT,
+  MAX_WAVES,
+} from '../../api/limits.ts';
 import type {
   Attempt,
   HistoryEntry,
@@ -24,6 +31,7 @@ import { isApplying, strandedOf } from './stranded.ts';
 import { finishRequests, type Requests, requestsAfterStop, withoutRequest } from './syncRequests.ts';
 import { unfinishedOf } from './unfinished.ts';
 import { commandFieldsOf } from './versionValues.ts';
+import { unverifiedIn } from '../source/fetches.ts';
 
 /** Undefined removes a field. */
 type Draft = { [Field in keyof ReleaseStatus]?: ReleaseStatus[Field] | undefined };
@@ -43,7 +51,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
   const records: Draft = {
     ...before,
     observedGeneration: metadata.generation ?? 0,
-    source: sourceOf(before, progress, now),
+    source: sourceOf(release, progress, now),
     inputs:
       progress.inputs === undefined
         ? before.inputs
@@ -59,7 +67,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
       applied?.by === 'Sync'
         ? historyOf(
             release,
-            { ...applied.render, signer: signerOf(before, progress, applied.render) },
+            { ...applied.render, ...signatureOf(release, progress, applied.render) },
             asked,
             now,
           )
@@ -165,21 +173,24 @@ function requestsAfter(requests: Requests, { requestResult, stop }: Progress): R
 }
 
 function sourceOf(
-  { source }: ReleaseStatus,
+  release: Release,
   { revision, signer, bases = [] }: Progress,
   now: string,
 ): ReleaseStatus['source'] {
+  const { source } = release.status ?? {};
+  const signature = signedBy(release, signer);
   if (
     revision === undefined ||
     (source?.revision === revision &&
       source.signer === signer &&
+      isDeepStrictEqual(source.unverified, signature.unverified) &&
       isDeepStrictEqual(source.bases ?? [], bases))
   )
     return source;
   return {
     revision,
     fetchedAt: now,
-    ...(signer !== undefined && { signer }),
+    ...signature,
     ...(bases.length > 0 && { bases }),
   };
 }
@@ -216,7 +227,7 @@ function recordOf(
 
 function historyOf(
   release: Release,
-  render: RenderId & Pick<Progress, 'signer'>,
+  render: RenderId & Signature,
   { sync, active }: Requests,
   now: string,
 ): HistoryEntry[] {
@@ -309,12 +320,19 @@ function wavesOf(
   };
 }
 
-/** A stored render is not verified again, and keeps the signer of its earlier entry. */
-function signerOf(
-  { history }: ReleaseStatus,
-  fetched: Progress,
-  { renderRef, revision }: RenderId,
-): string | undefined {
-  if (fetched.revision === revision) return fetched.signer;
-  return history?.find((entry) => entry.renderRef === renderRef && entry.revision === revision)?.signer;
+type Signature = Pick<HistoryEntry, 'signer' | 'unverified'>;
+
+function signedBy(release: Release, signer: string | undefined): Signature {
+  if (signer === undefined) return {};
+  const fields = unverifiedIn(release).map((field) => field.slice(0, MAX_UNVERIFIED_TEXT));
+  return defined({ signer, unverified: someOf(fields, MAX_UNVERIFIED) });
+}
+
+/** A stored render is not verified again, and keeps the signature of its earlier entry. */
+function signatureOf(release: Release, fetched: Progress, { renderRef, revision }: RenderId): Signature {
+  if (fetched.revision === revision) return signedBy(release, fetched.signer);
+  const { signer, unverified } =
+    release.status?.history?.find((entry) => entry.renderRef === renderRef && entry.revision === revision) ??
+    {};
+  return defined({ signer, unverified });
 }

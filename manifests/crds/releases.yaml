@@ -1455,6 +1455,27 @@ spec:
                             x-kubernetes-validations:
                               - rule: "[has(self.secretRef), has(self.identities)].filter(set, set).size() >= 1"
                                 message: set secretRef, identities, or both
+                          charts:
+                            type: array
+                            items:
+                              type: object
+                              required:
+                                - name
+                                - digest
+                              properties:
+                                name:
+                                  type: string
+                                  description: Its name.
+                                  maxLength: 253
+                                digest:
+                                  type: string
+                                  description: The digest of its archive.
+                                  pattern: ^sha256:[0-9a-f]{64}$
+                                  maxLength: 71
+                              description: A chart.
+                            description: Charts at that address that are fixed by their digests. A source with verify may depend on these without a signature.
+                            maxItems: 32
+                            x-kubernetes-list-type: atomic
                         description: An address, with everything below it.
                       description: Where Git submodules, the dependencies of a chart, and the remote bases and files of a kustomization, may be fetched from.
                       maxItems: 32
@@ -2684,6 +2705,15 @@ spec:
                       type: string
                       description: "With `verify`: who has signed the revision."
                       maxLength: 512
+                    unverified:
+                      type: array
+                      items:
+                        type: string
+                        description: A field of the Release, or of its set.
+                        maxLength: 64
+                      description: "With `signer`: what else was fetched, without a signature, a commit or a digest."
+                      maxItems: 16
+                      x-kubernetes-list-type: atomic
                     bases:
                       type: array
                       items:
@@ -3724,6 +3754,15 @@ spec:
                         type: string
                         description: "With `verify`: who has signed the revision."
                         maxLength: 512
+                      unverified:
+                        type: array
+                        items:
+                          type: string
+                          description: A field of the Release, or of its set.
+                          maxLength: 64
+                        description: "With `signer`: what else was fetched, without a signature, a commit or a digest."
+                        maxItems: 16
+                        x-kubernetes-list-type: atomic
                       appliedAt:
                         type: string
                         description: When the render was applied.

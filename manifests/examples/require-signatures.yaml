@@ -1,4 +1,5 @@
-# In namespaces with the label signatures=required, each Release needs verify (docs/guides/signatures.md, "Require signatures").
+# In namespaces with the label signatures=required, each Release needs verify, and all else that a Release or a set fetches needs verify, a
+# commit or a digest (docs/guides/signatures.md, "Require signatures").
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: { name: convoy-require-signatures }
@@ -7,17 +8,35 @@ spec:
     resourceRules:
       - apiGroups: [core.convoy.kumodo.io]
         apiVersions: ['*']
-        resources: [releases]
+        resources: [releases, releasesets]
         operations: [CREATE, UPDATE]
-  matchConditions:
-    # A Release from before this policy can still be suspended, pinned and deleted.
-    - name: source-is-new
-      expression: oldObject == null || object.spec.source != oldObject.spec.source
+  variables:
+    # The new spec of a Release or of a template, and the old one.
+    - name: specs
+      expression: >-
+        [dyn(object), dyn(oldObject)].map(one, one == null ? dyn({}) : one.kind == 'Release' ? one.spec : one.spec.template.spec)
+    - name: values
+      expression: >-
+        variables.specs.map(spec, spec.?content.?helm.?valuesSource.orValue({'inline': ''}))
+    # One from before this policy can still be suspended, pinned and deleted.
+    - name: isNew
+      expression: >-
+        oldObject == null || variables.specs[0].?source != variables.specs[1].?source || variables.values[0] != variables.values[1] ||
+        dyn(object).spec.?generators != dyn(oldObject).spec.?generators
+    - name: others
+      expression: >-
+        [variables.values[0]] + dyn(object).spec.?generators.orValue([]).map(one,
+        has(one.files) ? one.files.source : has(one.folders) ? one.folders.source : has(one.image) ? dyn({}) : dyn({'inline': ''}))
   validations:
     - expression: >-
-        object.spec.source.?git.verify.hasValue() || object.spec.source.?oci.verify.hasValue() ||
-        object.spec.source.?chart.verify.hasValue()
+        !variables.isNew || [variables.specs[0].source].all(source,
+        source.?git.verify.hasValue() || source.?oci.verify.hasValue() || source.?chart.verify.hasValue())
       message: in this namespace, spec.source must be git, oci or chart, with verify
+    - expression: >-
+        !variables.isNew || variables.others.all(source,
+        source.?git.verify.hasValue() || source.?oci.verify.hasValue() || source.?chart.verify.hasValue() || has(source.inline) ||
+        source.?git.commit.hasValue() || source.?oci.digest.hasValue() || source.?chart.digest.hasValue() || source.?http.digest.hasValue())
+      message: in this namespace, valuesSource and the sources of generators need verify, a commit or a digest, and the generator image is not allowed
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

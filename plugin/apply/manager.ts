@@ -1,12 +1,13 @@
 import type { ObjectKey } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
-import type { Release, Source } from '../../api/release.ts';
+import type { Release } from '../../api/release.ts';
 import { sourceText } from '../../source/read/kinds.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import type { Session } from '../../client/session/session.ts';
 import { isRelease } from '../../engine/plan/deletion.ts';
 import { toolOf } from '../../engine/plan/takeover.ts';
+import { lostVerification } from '../../engine/source/fetches.ts';
 
 /** Who writes the Release itself. */
 function managerOf(release: Release): string | undefined {
@@ -18,10 +19,11 @@ function managerOf(release: Release): string | undefined {
 }
 
 /**
- * @param next the source that the Release would get
+ * @param wanted the spec that the Release would get
  * @throws CliProblem if the change is that of somebody else to make
  */
-export function refuseManaged(release: Release, next: Source = release.spec.source): void {
+export function refuseManaged(release: Release, wanted: Pick<Release, 'spec'> = release): void {
+  const { source: next } = wanted.spec;
   const { name, namespace = '' } = release.metadata;
   const manager = managerOf(release);
   if (manager !== undefined)
@@ -29,6 +31,18 @@ export function refuseManaged(release: Release, next: Source = release.spec.sour
       hints: ['make the change there', 'to make it nevertheless: add --force. The manager may undo it'],
     });
   const { source } = release.spec;
+  const lost = lostVerification(release, wanted);
+  if (lost.length > 0)
+    throw new CliProblem(
+      `Release ${name} in ${namespace} would lose verify of ${lost.join(', ')}, so nothing was changed`,
+      {
+        why: [`it applies only signed versions of ${sourceText(source)}`],
+        hints: [
+          'publish a signed version there',
+          'to stop checking signatures, also for all later versions: add --force',
+        ],
+      },
+    );
   if (
     (source.git !== undefined && next.git === undefined) ||
     (source.flux !== undefined && next.flux === undefined)

@@ -140,8 +140,7 @@ export async function wantedAll(call: Invocation, driver: Driver, named: Named):
         client: driver.session.client,
         typeOf: (release) => typeOf(driver, release),
       });
-      if (live !== undefined && !flags.force && !flags.dryRun)
-        refuseManaged(live, wanted.release.spec.source);
+      if (live !== undefined && !flags.force && !flags.dryRun) refuseManaged(live, wanted.release);
       return wanted;
     }),
   );

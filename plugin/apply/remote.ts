@@ -12,13 +12,9 @@ import { withVerify, verifyIn } from '../../engine/source/signed.ts';
 
 /** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. A mirror keeps only the version. */
 export function remoteSource(flags: Flags, before: Source): Source {
-  // No flag turns the verification off.
-  const source = withVerify(addressedSource(flags, before), verifyIn(before));
-  if (source !== undefined) return source;
-  throw usageProblem(
-    'the Release has verify, and this source cannot be verified with it',
-    'name a signed source, or edit spec.source of the Release',
-  );
+  const source = addressedSource(flags, before);
+  // If the new source cannot have verify, refuseManaged asks for --force.
+  return withVerify(source, verifyIn(before)) ?? source;
 }
 
 function addressedSource(flags: Flags, before: Source): Source {

@@ -151,7 +151,7 @@ async function afterOthers(call: Invocation, driver: Driver, planned: Wanted): P
   refuseEnding(live);
   if (live?.metadata.resourceVersion === planned.live?.metadata.resourceVersion) return planned;
   const wanted = await planned.again(live);
-  if (live !== undefined && !call.flags.force) refuseManaged(live, wanted.release.spec.source);
+  if (live !== undefined && !call.flags.force) refuseManaged(live, wanted.release);
   return wanted;
 }
 

@@ -50,7 +50,10 @@ export function historyTable(
   if (entries.some(({ signer }) => signer !== undefined))
     columns.splice(-1, 0, {
       header: 'SIGNER',
-      cell: ({ signer = '-' }) => (wide ? signer : signer.replace(/, [^,]*$/, '')),
+      cell: ({ signer = '-', unverified }) => {
+        const who = wide ? signer : signer.replace(/, [^,]*$/, '');
+        return unverified === undefined ? who : `not verified: ${unverified.join(', ')}; source: ${who}`;
+      },
       shrinkTo: 12,
       dropAt: 2,
     });

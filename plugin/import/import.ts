@@ -95,7 +95,7 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
     why: ['it has no Application or ApplicationSet of Argo CD, and no Kustomization or HelmRelease of Flux'],
     hints: [
       'for Flux, give the folder of one cluster',
-      'for Argo CD: kubectl get applications.argoproj.io -A -o yaml | kubectl convoy import -f -',
+      'for Argo CD: kubectl get applications.argoproj.io,appprojects.argoproj.io -A -o yaml | kubectl convoy import -f -',
     ],
   });
 }

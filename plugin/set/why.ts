@@ -6,13 +6,12 @@ import { causesIn } from '../../client/fleet/causes.ts';
 import type { Causes } from '../../client/fleet/read.ts';
 import type { Session } from '../../client/session/session.ts';
 import { culpritsOf, readSet, type SetState } from '../../client/sets/read.ts';
-import { waysOut } from '../../client/sets/waysOut.ts';
+import { adviceFor, waysOut } from '../../client/sets/waysOut.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import type { WhyRequest } from '../../client/why/readWhy.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 import { field, joinSections, type Page, paragraph, section } from '../../client/lines/page.ts';
 import { verdict } from './pages.ts';
-import { deletionOf, PROVES_NOTHING } from '../../engine/sets/record.ts';
 
 const NAMED = 20;
 /** Reading the pods of a Release takes several requests. */
@@ -85,15 +84,6 @@ function notReadyLines(state: SetWhy, page: Page): string[] {
 
 function headingOf({ state, hasNewer }: ApplicationRow): string {
   return `${state === 'Failed' ? 'has failed' : 'is stopped'}${hasNewer === true ? ', and a newer change waits' : ''}`;
-}
-
-function adviceFor({ name, state, release, message = '' }: ApplicationRow): string {
-  if (name.startsWith(deletionOf(''))) return 'Revert the removal, or decide:';
-  if (message.includes(PROVES_NOTHING))
-    return 'Its other Releases may be about to get the same fault, and no canary is left for it. Fix or revert them in one commit: any commit that changes all of them ends the stop. Or decide:';
-  return state === 'Failed' && release !== undefined
-    ? `Push a fix that changes ${release} and each other Release with the same fault, revert all of the change, or decide:`
-    : `Push a commit that changes each of its held Releases and no other application, revert all of the change, or decide:`;
 }
 
 function heldLines({ set }: SetState, page: Page): string[] {

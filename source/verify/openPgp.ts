@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 import { keyBlocksIn } from '../../engine/source/armor.ts';
 import { withFiles } from './program.ts';
 import { type Flaw, invalidEntry, keysEndingIn, type Trust, type Verdict } from './trust.ts';
+import { mergedKeyring, type Packet, packetsIn } from './keyring.ts';
 
 /** The status lines of gpgv that refuse a signature. For a revoked key, it exits with 0 all the same. */
 const REFUSALS: Readonly<Record<string, Flaw['flaw']>> = {
@@ -22,18 +23,13 @@ export async function verifyOpenPgp(
 ): Promise<Flaw | { signer: string; text: string }> {
   const keys = publicKeys(trust);
   if (keys.length === 0) return { flaw: 'stranger', detail: `${trust.from} has no OpenPGP key named *.asc` };
-  const keyrings = { keys: Buffer.concat(keys), reversed: Buffer.concat(keys.toReversed()) };
-  return await withFiles({ ...files, ...keyrings }, signal, async (run, folder) => {
+  return await withFiles({ ...files, keys: mergedKeyring(keys) }, signal, async (run, folder) => {
     const isDetached = files.payload !== undefined;
-    const judge = async (keyring: keyof typeof keyrings): Promise<Verdict> =>
-      readStatus(
-        await run(
-          `gpgv --status-fd 1 --keyring ./${keyring} ${isDetached ? 'signature payload' : `--output ${keyring}.txt signature`}`,
-        ),
-      );
-    const first = await judge('keys');
-    // gpgv reads only the first copy of a key, and a revoked copy may have been added beside the old one.
-    const verdict = 'signer' in first && keys.length > 1 ? await judge('reversed') : first;
+    const verdict = readStatus(
+      await run(
+        `gpgv --status-fd 1 --keyring ./keys ${isDetached ? 'signature payload' : '--output keys.txt signature'}`,
+      ),
+    );
     if ('flaw' in verdict) return verdict;
     return { ...verdict, text: isDetached ? '' : await readFile(join(folder, 'keys.txt'), 'utf8') };
   });
@@ -67,10 +63,11 @@ export async function verifyProvenance(
   return sums.split(/\s+/).includes(chart.digest) ? { signer: verdict.signer } : { flaw: 'invalid' };
 }
 
-function publicKeys(trust: Trust): Buffer[] {
+function publicKeys(trust: Trust): Packet[][] {
   return keysEndingIn(trust, '.asc').flatMap(([name, text]) => {
-    const blocks = keyBlocksIn(text, 'PUBLIC');
-    if (blocks.length === 0) throw invalidEntry(trust, name, 'the output of gpg --armor --export');
+    const blocks = keyBlocksIn(text, 'PUBLIC').map(packetsIn);
+    if (blocks.length === 0 || !blocks.every((block) => block !== undefined))
+      throw invalidEntry(trust, name, 'the output of gpg --armor --export');
     return blocks;
   });
 }

@@ -1,5 +1,5 @@
 // Verifies a bundle of Sigstore, with a key or keyless. No server is asked: the bundle has its proofs, and the trust root is shipped.
-import { createPublicKey, type KeyObject } from 'node:crypto';
+import { createPublicKey, type KeyObject, verify } from 'node:crypto';
 import { type Bundle, bundleFromJSON } from '@sigstore/bundle';
 import { TrustedRoot } from '@sigstore/protobuf-specs';
 import seeds from '@sigstore/tuf/seeds.json' with { type: 'json' };
@@ -31,11 +31,28 @@ export function verifyBundle(
   const read = readBundle(json, artifact);
   if ('flaw' in read) return read;
   const { content, entity } = read;
-  const key = publicKeys(trust).find((one) => entity.signature.verifySignature(one.key));
+  const key = publicKeys(trust).find((one) => isSignedWith(one.key, read, artifact));
   const verdict = key === undefined ? verifyKeyless(entity, trust) : { signer: `${key.name}, cosign key` };
   return 'flaw' in verdict
     ? verdict
     : { ...verdict, payload: content.$case === 'dsseEnvelope' ? content.dsseEnvelope.payload : artifact };
+}
+
+const HASHES: Readonly<Record<string, string>> = { secp384r1: 'sha384', secp521r1: 'sha512' };
+
+/** cosign takes the hash that fits the curve of a key, which the library does not know. */
+function isSignedWith(
+  key: KeyObject,
+  { content, entity: { signature } }: { content: Bundle['content']; entity: SignedEntity },
+  artifact: Buffer,
+): boolean {
+  if (signature.verifySignature(key)) return true;
+  const hash = HASHES[key.asymmetricKeyDetails?.namedCurve ?? ''];
+  if (hash === undefined) return false;
+  if (content.$case !== 'dsseEnvelope') return verify(hash, artifact, key, signature.signature);
+  const { payloadType, payload } = content.dsseEnvelope;
+  const head = `DSSEv1 ${Buffer.byteLength(payloadType)} ${payloadType} ${payload.length} `;
+  return verify(hash, Buffer.concat([Buffer.from(head), payload]), key, signature.signature);
 }
 
 function readBundle(

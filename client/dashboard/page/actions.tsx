@@ -60,7 +60,7 @@ function Action({ offer, page, ask }: { offer: Offer; page: ReleasePage | FleetP
           aria-label={`Copy the command: ${offer.label}`}
           onClick={() => void navigator.clipboard.writeText(here(commandText(filled(offer))))}
         >
-          ⧉
+          Copy the command
         </button>
       )}
     </>

@@ -1,15 +1,21 @@
 import { OUTCOMES, versionName } from '../../text/versions.ts';
-import type { Difference, HistoryLine, ReleasePage } from '../protocol.ts';
+import { type Difference, type HistoryLine, NEEDS_SECRETS, type ReleasePage } from '../protocol.ts';
 import { Since, useAnswer } from './parts.tsx';
 import { differences } from './server.ts';
 
 type Compare = (between: NonNullable<ReleasePage['compared']>) => void;
 
 /** All versions, failed ones included, with what each has changed. */
-export function History({ page: { row, history }, compare }: { page: ReleasePage; compare: Compare }) {
+export function History({
+  page: { row, history, lacksSecrets = false },
+  compare,
+}: {
+  page: ReleasePage;
+  compare: Compare;
+}) {
   const { namespace, name } = row;
   const found = useAnswer(
-    () => differences({ namespace, name }),
+    async () => (lacksSecrets ? [] : await differences({ namespace, name })),
     [history.map(({ renderRef }) => renderRef).join()],
   );
   const differenceOf = ({ renderRef }: HistoryLine, index: number): Difference | undefined =>
@@ -27,6 +33,7 @@ export function History({ page: { row, history }, compare }: { page: ReleasePage
           />
         ))}
       </ol>
+      {lacksSecrets && <p class="note">{NEEDS_SECRETS}</p>}
       {found !== undefined && 'ok' in found && <p class="note">What differs is not known: {found.text}</p>}
     </>
   );
@@ -40,10 +47,10 @@ interface EntryProps {
 }
 
 function Entry({ line, before, difference, compare }: EntryProps) {
-  const { number, renderRef, revision, at, by, outcome, message, isCurrent, isHealthy } = line;
+  const { number, renderRef, revision, link, signature, at, by, outcome, message, isCurrent, isHealthy } =
+    line;
   const { word, tone } = OUTCOMES[outcome];
   const facts = [
-    revision,
     by && `by ${by}`,
     isCurrent && outcome !== 'InProgress' && 'runs now',
     isHealthy && 'last healthy',
@@ -55,7 +62,16 @@ function Entry({ line, before, difference, compare }: EntryProps) {
       <span>
         <span class={`state ${tone}`}>{word}</span>
         <span class="cause">
-          <Since time={at} /> ago{facts.map((fact) => ` · ${fact}`)}
+          <Since time={at} /> ago
+          {revision !== '' && ' · '}
+          {link === undefined ? (
+            revision
+          ) : (
+            <a href={link} rel="noreferrer">
+              {revision}
+            </a>
+          )}
+          {facts.map((fact) => ` · ${fact}`)}
         </span>
       </span>
       <span class="says">
@@ -65,6 +81,7 @@ function Entry({ line, before, difference, compare }: EntryProps) {
           </span>
         ))}
         {message !== undefined && <span class="cause">{message}</span>}
+        {signature !== undefined && <span class="cause">{signature}</span>}
       </span>
       {before !== undefined && title !== undefined && difference?.before !== undefined && (
         <button

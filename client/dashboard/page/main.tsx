@@ -29,6 +29,7 @@ import {
 } from './state.ts';
 import './page.css';
 import './flow.css';
+import { SetPage } from './sets.tsx';
 
 function App() {
   const isHelpOpen = useSignal(false);
@@ -63,7 +64,7 @@ function Announced() {
   );
 }
 
-const PAGES = { overview: Overview, release: Release, fleet: Fleet };
+const PAGES = { overview: Overview, release: Release, fleet: Fleet, set: SetPage };
 
 function Page() {
   const [error] = useErrorBoundary() as [unknown, unknown];

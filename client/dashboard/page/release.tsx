@@ -9,6 +9,8 @@ import { objectsOf } from './server.ts';
 import { gone, release } from './state.ts';
 import { Waves } from './waves.tsx';
 import { versionName } from '../../text/versions.ts';
+import { sentence } from '../../../api/text.ts';
+import { Live } from './live.tsx';
 
 export function Release() {
   if (gone.value !== undefined) return <Gone name={gone.value} />;
@@ -50,6 +52,7 @@ function Page({ page }: { page: ReleasePage }) {
           {row.cause !== undefined && <p>{row.cause}</p>}
           {first?.pods[0] !== undefined && <p>{first.pods[0]}</p>}
           {lastLine !== undefined && <pre class="last">{lastLine}</pre>}
+          {page.signature !== undefined && <p class="note">{sentence(page.signature)}</p>}
           {row.until !== undefined && (
             <p>
               <Left until={row.until} since={row.gateSince} /> <span class="then">then: {then}</span>
@@ -85,7 +88,8 @@ function Page({ page }: { page: ReleasePage }) {
           <History page={page} compare={(versions) => (between.value = versions)} />
         )}
       </section>
-      <Objects page={page} />
+      <Live page={page} />
+      {page.lacksSecrets !== true && <Objects page={page} />}
       {isExplained.value && <ReasonDialog page={page} close={() => (isExplained.value = false)} />}
       {between.value !== undefined && (
         <Changes page={page} between={between.value} close={() => (between.value = undefined)} />

@@ -6,6 +6,7 @@ import {
   SHARED_HEADER,
   TOKEN_HEADER,
   type Difference,
+  type LiveObjects,
   type Message,
   type Pods,
   type Preview,
@@ -96,10 +97,15 @@ async function readLines({ body }: Response): Promise<void> {
   }
 }
 
+/** The other windows would log in again by themselves, as they do when a login has expired. */
+const logouts = new BroadcastChannel('logout');
+logouts.addEventListener('message', () => location.assign('/auth/logged-out'));
+
 export async function logOut(): Promise<void> {
   const { ok, text } = await send('/api/logout', { method: 'POST' });
-  if (ok) location.assign('/auth/logged-out');
-  else alert(text);
+  if (!ok) return alert(text);
+  logouts.postMessage('');
+  location.assign('/auth/logged-out');
 }
 
 /** Shows another page without loading it. */
@@ -128,6 +134,10 @@ export async function differences(query: Record<string, string>): Promise<Differ
 export async function podsOf(query: Record<string, string>): Promise<Pods> {
   const answer = await ask<Pods>('/api/pods', query);
   return 'ok' in answer ? { unreadable: answer.text } : answer;
+}
+
+export async function liveObjectsOf(query: Record<string, string>): Promise<LiveObjects | ActionResult> {
+  return await ask<LiveObjects>('/api/live', query);
 }
 
 /** The objects of a version of the history. */

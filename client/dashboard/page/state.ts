@@ -12,8 +12,10 @@ import type {
 } from '../protocol.ts';
 import { withFlags } from '../wish.ts';
 
-/** What the page shows: the list, or one Release or Fleet. */
-export type Route = { page: 'overview' } | { page: 'release' | 'fleet'; namespace: string; name: string };
+/** What the page shows: the list, or one Release, Fleet or set. */
+export type Route =
+  | { page: 'overview' }
+  | { page: 'release' | 'fleet' | 'set'; namespace: string; name: string };
 
 /** `denied`: the token is not valid; `stopped`: the command does not answer. */
 export type Connection = 'loading' | 'live' | 'denied' | 'stopped';
@@ -36,8 +38,7 @@ export const gone = signal<string | undefined>(undefined);
 export const sets = signal<SetGrid[]>([]);
 export const overview = signal<Overview | undefined>(undefined);
 export const rows = signal<Readonly<Record<string, Row>>>({});
-/** The page of a set is the list, with the name of the set in the search. */
-export const find = signal(/^\/sets\/(.+)/.exec(location.pathname)?.[1] ?? '');
+export const find = signal('');
 /** How many times more rows were asked for. */
 export const more = signal(0);
 
@@ -70,7 +71,7 @@ export function here(command: string): string {
 
 export function routeOf(path: string): Route {
   const [, first, namespace, name] = path.split('/').map(decoded);
-  const page = first === 'releases' ? 'release' : first === 'fleets' ? 'fleet' : undefined;
+  const page = (['release', 'fleet', 'set'] as const).find((kind) => first === `${kind}s`);
   return page === undefined || namespace === undefined || name === undefined
     ? { page: 'overview' }
     : { page, namespace, name };
@@ -106,6 +107,7 @@ export function receive(message: Message): void {
       overview.value = message;
       break;
     case 'sets':
+      gone.value = undefined;
       sets.value = message.sets;
       break;
     case 'release':

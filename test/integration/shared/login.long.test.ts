@@ -71,67 +71,76 @@ async function expectTeamsApart(
   return viewer;
 }
 
-test('With oidc-provider', async () => {
-  const [port = 0] = await freePorts(1);
-  const issuer = `https://127.0.0.1:${port}`;
-  const { dashboard, bank } = await startTeams(shop, issuer);
-  const others = Array.from({ length: 299 }, () => crypto.randomUUID());
-  const provider = new Provider(issuer, {
-    clients: [
-      {
-        client_id: 'convoy',
-        client_secret: CANARY,
-        redirect_uris: [`${dashboard.url}/auth/callback`],
-        token_endpoint_auth_method: 'client_secret_post',
-      },
-    ],
-    pkce: { required: () => true },
-    claims: { email: ['email', 'email_verified'], groups: ['groups'] },
-    conformIdTokenClaims: false,
-    findAccount: (_, sub) => ({
-      accountId: sub,
-      claims: (use) => ({
-        ...{ sub, email: `${sub}@example.com`, email_verified: sub !== 'new' },
-        // The groups of this person have to be asked for.
-        ...((sub !== 'bank' || use === 'userinfo') && { groups: [...(sub === 'audit' ? others : []), sub] }),
+test.for(['client_secret_post', 'client_secret_basic'] as const)(
+  'With oidc-provider and %s',
+  async (method) => {
+    const [port = 0] = await freePorts(1);
+    const issuer = `https://127.0.0.1:${port}`;
+    const { dashboard, bank } = await startTeams(shop, issuer);
+    const others = Array.from({ length: 299 }, () => crypto.randomUUID());
+    const provider = new Provider(issuer, {
+      clients: [
+        {
+          client_id: 'convoy',
+          client_secret: CANARY,
+          redirect_uris: [`${dashboard.url}/auth/callback`],
+          token_endpoint_auth_method: method,
+        },
+      ],
+      clientAuthMethods: [method],
+      pkce: { required: () => true },
+      claims: { email: ['email', 'email_verified', 'hasgroups'], groups: ['groups'] },
+      conformIdTokenClaims: false,
+      findAccount: (_, sub) => ({
+        accountId: sub,
+        claims: (use) => ({
+          ...{ sub, email: `${sub}@example.com`, email_verified: sub !== 'new', hasgroups: true },
+          // The groups of this person have to be asked for.
+          ...((sub !== 'bank' || use === 'userinfo') &&
+            sub !== 'many' && { groups: [...(sub === 'audit' ? others : []), sub] }),
+        }),
       }),
-    }),
-  });
-  const answer = provider.callback();
-  const server = createServer(
-    await (await shop.cluster.authority()).issueServer([], ['127.0.0.1']),
-    (request, response) => void answer(request, response),
-  );
-  await once(server.listen(port, '127.0.0.1'), 'listening');
-  onTestFinished(() => server.close().closeAllConnections());
-  await dashboard.setClient('convoy', CANARY);
-  const logIn = async (name: string, path = '/') => {
-    const page = await visit(dashboard.url + path);
-    await page.locator('[name=login]').fill(name);
-    await page.locator('[name=password]').fill('any');
-    await page.getByRole('button', { name: 'Sign-in' }).click();
-    await page.getByRole('button', { name: 'Continue' }).click();
-    return page;
-  };
+    });
+    const answer = provider.callback();
+    const server = createServer(
+      await (await shop.cluster.authority()).issueServer([], ['127.0.0.1']),
+      (request, response) => void answer(request, response),
+    );
+    await once(server.listen(port, '127.0.0.1'), 'listening');
+    onTestFinished(() => server.close().closeAllConnections());
+    await dashboard.setClient('convoy', CANARY);
+    const logIn = async (name: string, path = '/') => {
+      const page = await visit(dashboard.url + path);
+      await page.locator('[name=login]').fill(name);
+      await page.locator('[name=password]').fill('any');
+      await page.getByRole('button', { name: 'Sign-in' }).click();
+      await page.getByRole('button', { name: 'Continue' }).click();
+      return page;
+    };
 
-  const page = await expectTeamsApart(logIn, bank.namespace);
-  const cookies = await page.context().cookies(dashboard.url);
-  expect(cookies).toMatchObject([{ name: '__Host-convoy', httpOnly: true, secure: true, sameSite: 'Lax' }]);
-  expect(cookies[0]?.value.length).toBeLessThan(400);
+    const page = await expectTeamsApart(logIn, bank.namespace);
+    const cookies = await page.context().cookies(dashboard.url);
+    expect(cookies).toMatchObject([{ name: '__Host-convoy', httpOnly: true, secure: true, sameSite: 'Lax' }]);
+    expect(cookies[0]?.value.length).toBeLessThan(400);
 
-  await page.context().clearCookies({ name: '__Host-convoy' });
-  await Promise.all([
-    page.waitForRequest(/auth\/callback\?/),
-    page.getByRole('link', { name: 'localhost' }).click(),
-  ]);
-  await expectShown(page, '1 suspended');
-  await page.getByRole('button', { name: 'Log out' }).click();
-  await expectShown(page, 'You are logged out');
-  expect(await page.context().cookies(dashboard.url)).toEqual([]);
+    await page.context().clearCookies({ name: '__Host-convoy' });
+    await Promise.all([
+      page.waitForRequest(/auth\/callback\?/),
+      page.getByRole('link', { name: 'localhost' }).click(),
+    ]);
+    await expectShown(page, '1 suspended');
+    const second = await page.context().newPage();
+    await second.goto(dashboard.url);
+    await expectShown(second, '1 suspended');
+    await page.getByRole('button', { name: 'Log out' }).click();
+    for (const window of [page, second]) await expectShown(window, 'You are logged out');
+    expect(await page.context().cookies(dashboard.url)).toEqual([]);
 
-  await expectShown(await logIn('<b>guests'), 'these groups for <b>guests@example.com: <b>guests.');
-  await expectShown(await logIn('new'), 'Your email address is not verified');
-});
+    await expectShown(await logIn('<b>guests'), 'these groups for <b>guests@example.com: <b>guests.');
+    await expectShown(await logIn('new'), 'Your email address is not verified');
+    await expectShown(await logIn('many'), 'You are in too many groups');
+  },
+);
 
 test('With Gitea, whose organizations are the groups', async () => {
   const gitea = await startGitea(await shop.cluster.authority());

@@ -14,6 +14,7 @@ import { LONG_ONLY } from '../../support/size.ts';
 import { NAME, releasesOn } from '../controller/fixture.ts';
 import { useAdmission } from '../webhook/fixture.ts';
 import { OF_SHOP, startTeams } from './fixture.ts';
+import { NEEDS_SECRETS } from '../../../client/dashboard/protocol.ts';
 
 const shop = releasesOn(useAdmission().cluster);
 const ROUTES = Object.keys(dataRoutes(...([] as unknown as Parameters<typeof dataRoutes>)));
@@ -108,6 +109,21 @@ test('Each route answers the own team, and gives nothing to a stranger or anothe
   expect(await ask('GET /auth/callback', {}, { state: 'a', code: 'b' })).toMatch(
     /^400 [^]*cannot be completed/,
   );
+});
+
+test('A viewer is advised no right to Secrets, and a logout ends the streams and the cookie of its login', async () => {
+  const { dashboard, as, ask } = await start();
+  const [viewer, other] = [await as('audit'), await as('audit')];
+  for (const route of ['changes', 'differences', 'objects', 'preview'])
+    expect(await ask(`GET /api/${route}`, viewer)).toBe(
+      `200 ${JSON.stringify({ ok: false, text: NEEDS_SECRETS })}`,
+    );
+  const stream = await fetch(`${dashboard.url}/api/stream`, { headers: viewer });
+  const cut = expect(stream.text()).rejects.toThrow('terminated');
+  await ask('POST /api/logout', viewer);
+  await cut;
+  expect(await ask('GET /api/stream', viewer)).toMatch(/^401 /);
+  expect(await ask('GET /api/stream', other)).toMatch(/^200 /);
 });
 
 test(

@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { FLUX_LAYER, pushArtifact } from '../../../sources/artifact.ts';
 import { useRegistry } from '../../../sources/registryServer.ts';
@@ -18,6 +19,8 @@ const convoy = useConvoy(releases.cluster);
 const registry = useRegistry();
 
 const verify = { secretRef: { name: 'signers' } };
+const SET = { apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'sites' } };
+const setsPath = () => `/apis/${API_VERSION}/namespaces/${releases.namespace}/releasesets`;
 const web = (version: string) =>
   JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'web' }, data: { version } });
 const running = async () => (await releases.find('configmaps/web'))?.['data'];
@@ -152,4 +155,63 @@ test('The policy of the guide rejects a source without verify, but not the suspe
   await expect.poll(() => patch({ source: { git: { branch: 'other' } } })).toContain('with verify');
   for (const spec of [{ suspend: true }, { source: { git: { verify } } }])
     expect(await patch(spec)).toContain('patched');
+
+  const [signed, fixed] = [{ git: { ...git, verify } }, { git: { ...git, commit: 'a'.repeat(40) } }];
+  const withValues = (valuesSource: object) => ({
+    source: signed,
+    content: { type: 'helm', helm: { valuesSource, valuesFiles: [{ path: 'a.yaml' }] } },
+  });
+  const create = async (generator: object, spec: object) => {
+    const template = { metadata: { name: 'a' }, spec };
+    const set = { ...SET, spec: { generators: [{ as: 'one', ...generator }], template } };
+    return JSON.stringify((await cluster.api.request('POST', `${setsPath()}?dryRun=All`, set)).body);
+  };
+  const refusal = 'need verify, a commit or a digest';
+  for (const [source, isRefused] of [
+    [{ git }, true],
+    [signed, false],
+    [fixed, false],
+  ] as const) {
+    const answers = [
+      await patch(withValues(source)),
+      await create({ files: { source, include: ['a'] } }, { source: signed }),
+      await create({ folders: { source, include: ['a'] } }, { source: signed }),
+      await create({ list: [{ name: 'a' }] }, withValues(source)),
+    ];
+    for (const answer of answers) expect(answer).toMatch(isRefused ? refusal : /patched|"uid"/);
+  }
+  expect(await create({ image: { repository: 'a.example/b', semver: '*' } }, { source: signed })).toContain(
+    refusal,
+  );
+});
+
+test('A Release is not "signed by" while a generator of its set is unverified', async () => {
+  const { git } = await signing({ 'web.json': web('1') });
+  const generators = (source: object) => [{ as: 'one', files: { source, include: ['web.json'] } }];
+  const template = { metadata: { name: NAME }, spec: { source: { git: { ...git, verify } } } };
+  const { api } = releases.cluster;
+  await api.must('POST', setsPath(), { ...SET, spec: { generators: generators({ git }), template } });
+  await releases.ready('Applied');
+  for (const verb of ['status', 'history']) {
+    const { stdout } = await ask('release', verb, ...(verb === 'history' ? ['-o', 'wide'] : []));
+    expect(stdout).toContain('not verified: spec.generators[0].files.source of its set');
+    expect(stdout).not.toContain('signed by');
+  }
+  await api.must('PATCH', `${setsPath()}/${SET.metadata.name}`, {
+    spec: { generators: generators(template.spec.source) },
+  });
+  await releases.until(({ status }) => status?.source?.unverified === undefined);
+  expect((await ask('release', 'status')).stdout).toContain('signed by');
+});
+
+test('Local files take the place of a verified source only with --force', async () => {
+  const { git } = await signing({ 'web.json': web('1') });
+  await releases.create({ source: { git: { ...git, verify } } });
+  await releases.ready('Applied');
+  const folder = await testFolder();
+  await writeFile(`${folder}/web.json`, web('2'));
+  const apply = (flag: string) => ask('apply', '-f', folder, flag);
+  const { code, stdout, stderr } = await apply('--take-ownership');
+  expect([code, stdout + stderr]).toEqual([1, expect.stringContaining('would lose verify of spec.source')]);
+  expect((await apply('--force')).code).toBe(0);
 });

@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { NEVER } from '../../../../runtime/time/clock.ts';
@@ -107,6 +107,29 @@ test('A revoked key is refused, also beside its old copy, and so is an expired o
     expect(await verdict({}, { entries })).toContain('its key is revoked');
   const old = await signedBy(await pgpKey(await testFolder(), { isExpired: true }));
   expect(await old.verdict()).toContain('has expired');
+});
+
+test('A revocation or an extension counts in a file of its own, in any order', LONG_ONLY, async () => {
+  const [key, other] = [
+    await pgpKey(await testFolder()),
+    await pgpKey(await testFolder(), { isExpired: true }),
+  ];
+  const certificateOf = ({ home, fingerprint }: typeof key) =>
+    readFile(join(home, 'openpgp-revocs.d', `${fingerprint}.rev`), 'utf8');
+  const [own, old] = [await signedBy(key), await signedBy(other)];
+  const later = ['--faked-system-time=20200102T000000!', '--quick-set-expire', other.fingerprint, 'never'];
+  await other.gpg(...later);
+  const extended = await other.gpg('--armor', '--export');
+  for (const name of ['a.asc', 'z.asc']) {
+    const beside = (entries: object, text: string) => ({
+      entries: Object.fromEntries(Object.entries({ ...entries, [name]: text }).sort()),
+    });
+    expect(await own.verdict({}, beside(key.entries, await certificateOf(key)))).toContain(
+      'its key is revoked',
+    );
+    expect(await own.verdict({}, beside(key.entries, await certificateOf(other)))).toMatch(PGP.signer);
+    expect(await old.verdict({}, beside(other.entries, extended))).toMatch(PGP.signer);
+  }
 });
 
 test('A commit that was accepted or refused is not fetched again', async () => {

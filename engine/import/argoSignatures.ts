@@ -1,0 +1,96 @@
+// Carries `signatureKeys` of an AppProject over. Argo CD checks them for each Git source of the project's Applications.
+import type { Content, Source } from '../../api/release.ts';
+import { withVerify } from '../source/signed.ts';
+import { Fields } from './fields.ts';
+import type { Step, Surroundings } from './imported.ts';
+
+const KEYS = 'argocd-gpg-keys-cm';
+
+interface Signatures {
+  verified: (source: Source) => Source;
+  /** Creates the Secret with the keys. */
+  prepare: Step[];
+}
+
+const NONE: Signatures = { verified: (source) => source, prepare: [] };
+
+/** @param spec of an Application. @returns `keys`: the steps that the handover needs for them */
+export function withSignatures(
+  spec: Fields,
+  around: Surroundings,
+  { source, content, namespace }: { source: Source; content: object; namespace: string },
+): { source: Source; content: object; keys: Step[] } {
+  const { helm } = content as Content;
+  const { verified, prepare } = signaturesFor(spec, around, {
+    namespace,
+    sources: [source, helm?.valuesSource],
+  });
+  const values = helm?.valuesSource && { helm: { ...helm, valuesSource: verified(helm.valuesSource) } };
+  return { source: verified(source), content: { ...content, ...values }, keys: prepare };
+}
+
+function signaturesFor(
+  spec: Fields,
+  { all }: Surroundings,
+  { namespace, sources }: { namespace: string; sources: readonly (Source | undefined)[] },
+): Signatures {
+  if (!sources.some((source) => source?.git !== undefined)) return NONE;
+  const name = spec.text('project') ?? 'default';
+  const project = all.find(
+    ({ object }) => object.kind === 'AppProject' && object.metadata.name === name,
+  )?.object;
+  if (project === undefined) {
+    const why = `the AppProject ${name} is not in the input: if it has signatureKeys, add it, or no signature is checked any more`;
+    spec.report('note', 'project', why);
+    return NONE;
+  }
+  const own = Fields.of(project['spec'], '', []);
+  if (own.has('sourceIntegrity'))
+    spec.report(
+      'edit',
+      'project',
+      `the AppProject ${name} checks signatures by sourceIntegrity: add verify to each Git source`,
+    );
+  const ids = own.list('signatureKeys').map((key) => (key.text('keyID') ?? '').toUpperCase());
+  if (ids.length === 0) return NONE;
+  const secret = `signers-${name}`;
+  if (!ids.every((id) => /^[\dA-F]{16,40}$/.test(id)))
+    spec.report(
+      'edit',
+      'project',
+      `signatureKeys of the AppProject ${name} has no valid keyID: put the keys into the Secret ${secret} as keys.asc`,
+    );
+  spec.report(
+    'differs',
+    'project',
+    `its signatureKeys are now verify, with the keys in the Secret ${secret}. Argo CD checks an annotated tag, and else the commit: check verify.object`,
+  );
+  const verified = (source: Source): Source => {
+    const isTag = (source.git?.tag ?? source.git?.semver) !== undefined;
+    const verify = { secretRef: { name: secret }, ...(isTag && { object: 'Tag' as const }) };
+    return (source.git && withVerify(source, verify)) ?? source;
+  };
+  return {
+    verified,
+    prepare: [copyStep(project.metadata.namespace ?? 'argocd', ids, { namespace, secret })],
+  };
+}
+
+/** Argo CD stores each key under its long id, which is the end of its fingerprint. */
+function copyStep(from: string, ids: readonly string[], to: Record<'namespace' | 'secret', string>): Step {
+  const template = ids.map((id) => `{{index .data ${JSON.stringify(id.slice(-16))}}}{{"\\n"}}`).join('');
+  return [
+    ...['kubectl', '-n', from, 'get', 'configmap', KEYS, '-o', `go-template=${template}`, '|'],
+    ...[
+      'kubectl',
+      '-n',
+      to.namespace,
+      'create',
+      'secret',
+      'generic',
+      to.secret,
+      '--from-file=keys.asc=/dev/stdin',
+    ],
+    ...['--dry-run=client', '-o', 'yaml', '|', 'kubectl', 'apply', '-f', '-'],
+  ];
+}
