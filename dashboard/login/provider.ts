@@ -112,11 +112,12 @@ export class Provider {
 function authenticating(secret: string): oidc.ClientAuth {
   return (server, client, body, headers) => {
     if (server.token_endpoint_auth_methods_supported?.includes('client_secret_post') === true)
-      return oidc.ClientSecretPost(secret)(server, client, body, headers);
-    headers.set(
-      'authorization',
-      `Basic ${btoa([client.client_id, secret].map(encodeURIComponent).join(':'))}`,
-    );
+      oidc.ClientSecretPost(secret)(server, client, body, headers);
+    else
+      headers.set(
+        'authorization',
+        `Basic ${btoa([client.client_id, secret].map(encodeURIComponent).join(':'))}`,
+      );
   };
 }
 

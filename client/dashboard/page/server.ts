@@ -103,7 +103,10 @@ logouts.addEventListener('message', () => location.assign('/auth/logged-out'));
 
 export async function logOut(): Promise<void> {
   const { ok, text } = await send('/api/logout', { method: 'POST' });
-  if (!ok) return alert(text);
+  if (!ok) {
+    alert(text);
+    return;
+  }
   logouts.postMessage('');
   location.assign('/auth/logged-out');
 }

@@ -21,7 +21,7 @@ import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { isAssessed } from '../health/health.ts';
 import { keepRender } from '../rendering/render.ts';
-import { haveVersionOf } from '../start/parts.ts';
+import { haveVersionOf } from '../rendering/parts.ts';
 
 interface Running {
   planned: PlannedObject;

@@ -3,7 +3,7 @@ import { isInstallAhead, isTargetEmpty, withLostRenders } from '../../../engine/
 import type { WholeSource } from '../../../source/pipeline/fetch.ts';
 import { renderFailed } from '../../base/halt.ts';
 import type { ReleaseRun } from '../../run/run.ts';
-import { partsOn } from '../start/parts.ts';
+import { partsOn } from './parts.ts';
 import { renderSource, type WantedRender } from './render.ts';
 
 /** Each reconcile of a waiting install reads them. */

@@ -18,7 +18,7 @@ import { report } from '../../run/report.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { InventoryStore } from '../../store/inventory.ts';
 import { planRender } from '../rendering/render.ts';
-import { haveVersionOf, objectsIn, partsOn } from './parts.ts';
+import { haveVersionOf, objectsIn, partsOn } from '../rendering/parts.ts';
 
 // Tells a target that was replaced from objects that were merely deleted (docs/operation/backup.md, "Which hooks run").
 

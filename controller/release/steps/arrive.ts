@@ -2,7 +2,7 @@
 import { verdictOf } from '../../../engine/chart/parts.ts';
 import { Halt } from '../../base/halt.ts';
 import type { Rolling } from '../health/rollout.ts';
-import { haveVersionOf, objectsIn, partsOn } from '../start/parts.ts';
+import { haveVersionOf, objectsIn, partsOn } from '../rendering/parts.ts';
 import type { Preparation } from './attempt.ts';
 
 /** @throws Halt `HookFailed` if a hook of this version had failed before the backup, and nobody has asked for it since */

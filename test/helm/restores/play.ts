@@ -66,8 +66,9 @@ class Team {
   }
 
   async take(step: Deed | Disaster | 'install'): Promise<string[]> {
-    this.#isQuiet = false;
     await this.#steps[step]();
+    const isQuiet = this.#isQuiet;
+    this.#isQuiet = false;
     if (step === 'rebuild, and then Velero') return [];
     const sight = await this.#look();
     const { data, findings } = judge(this.#data, sight, { hasInstallHook: this.#application.isChart });
@@ -75,7 +76,7 @@ class Team {
     if (sight.isPinned !== this.#isPinned) findings.push('the pin is not as the team has left it');
     if (!sight.isPinned && sight.version !== String(this.#version))
       findings.push(`version ${sight.version} runs`);
-    if (this.#isQuiet && sight.hooks.length > 0) findings.push('a hook has run again');
+    if (isQuiet && sight.hooks.length > 0) findings.push('a hook has run again');
     if (sight.settings.length > 2) findings.push('a field of an earlier version stays');
     return findings;
   }
@@ -196,9 +197,9 @@ class Team {
     const items = backup
       .flatMap(({ plural, objects }) => (BY_KUBECTL.test(plural) ? objects : []))
       .filter(({ metadata: { name } }) => name !== 'default' && name !== 'kube-root-ca.crt')
-      .map(({ metadata: { ownerReferences: _, managedFields: __, ...metadata }, ...rest }) => ({
-        ...rest,
-        metadata,
+      .map((object) => ({
+        ...object,
+        metadata: { ...object.metadata, ownerReferences: undefined, managedFields: undefined },
       }));
     const folder = await mkdtemp(join(tmpdir(), 'convoy-restore-'));
     try {

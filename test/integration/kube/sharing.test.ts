@@ -27,6 +27,6 @@ test('A field that was first set by hand goes with the source, even if somebody 
   await edit('kubectl-edit', { debug: 'yes' });
   const { object } = await apply({ debug: 'yes' });
   await edit('operator', { other: 'x' });
-  await endSharing(client, { resource: CONFIG_MAPS, object }, new AbortController().signal);
+  await endSharing(client, { resource: CONFIG_MAPS, object }, { signal: new AbortController().signal });
   expect((await apply({})).object['data']).toEqual({ other: 'x' });
 });
