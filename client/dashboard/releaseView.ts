@@ -29,7 +29,7 @@ import { versionName } from '../text/versions.ts';
 import { readWaveObjects } from './waveObjects.ts';
 import { hidingFor } from '../pods/hiding.ts';
 import { hasOwnRevisions } from '../../engine/source/place.ts';
-import { signatureText } from '../text/signature.ts';
+import { signatureOf, signatureText } from '../text/signature.ts';
 import { commitLink } from './commitLink.ts';
 
 /** Objects of which the page names the health. */
@@ -73,7 +73,7 @@ export async function releaseView(
     objects: looked.objects.slice(0, NAMED).map((object) => objectLine(object, flags)),
     history: historyOf(release),
     ...(hasSecrets ? comparedIn(release) : { lacksSecrets: true }),
-    ...signatureIn(source ?? {}),
+    ...signatureIn(signatureOf(release)),
     causes: rollbackCauses(release).slice(0, -1).slice(0, CAUSES),
     edits: (release.status?.allowedDrift ?? []).map(editLine),
     ...(member !== undefined && { member }),
@@ -156,8 +156,7 @@ function editLine(allowance: AllowedDrift): EditLine {
   };
 }
 
-function signatureIn(version: Parameters<typeof signatureText>[0]): { signature?: string } {
-  const text = signatureText(version);
+function signatureIn(text: string | undefined): { signature?: string } {
   return text === undefined ? {} : { signature: printable(text) };
 }
 
@@ -168,7 +167,7 @@ function historyOf(release: Release): HistoryLine[] {
   const healthy = versions.find(({ renderRef }) => renderRef === lastHealthy?.renderRef);
   return versions.map((version, index) => ({
     ...version,
-    ...signatureIn(version),
+    ...signatureIn(signatureText(version)),
     ...defined({ link: commitLink(release.spec.source.git?.url, version.revision) }),
     revision: hasOwnRevisions(release.spec.source) ? shortRevision(version.revision) : '',
     ...(version.by !== undefined && { by: printable(version.by) }),

@@ -1,3 +1,6 @@
+import type { Release } from '../../api/release.ts';
+import { versionsOf } from '../../engine/rollout/versions.ts';
+
 /** Says "signed by" only if that is true of the whole version. @returns undefined without a signer */
 export function signatureText({
   signer,
@@ -10,4 +13,17 @@ export function signatureText({
   return unverified.length === 0
     ? `signed by ${signer}`
     : `not verified: ${unverified.join(', ')}. Only the source has a signature, of ${signer}`;
+}
+
+/** Of the fetched source. If another version runs, as after a rollback, and differs in this, of that one. */
+export function signatureOf(release: Release): string | undefined {
+  const { source, history = [] } = release.status ?? {};
+  const fetched = source && signatureText(source);
+  const [newest] = versionsOf(release);
+  const running = history.find(({ renderRef }) => renderRef === newest?.renderRef);
+  if (fetched === undefined || running === undefined) return fetched;
+  const isOther =
+    release.spec.pin !== undefined || newest?.outcome === 'Restored' || running.revision !== source?.revision;
+  const own = signatureText(running) ?? 'not verified';
+  return isOther && own !== fetched ? `the version that runs is ${own}` : fetched;
 }

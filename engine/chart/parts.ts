@@ -7,7 +7,7 @@ import { managedFieldsOf } from '../drift/mark.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
 import { helmPhasesOf } from '../objects/helmAnnotations.ts';
 import { isRestoredByVelero, showsInstallation } from '../objects/installed.ts';
-import { listAt } from '../objects/podSpec.ts';
+import { listAt, podSpecOf } from '../objects/podSpec.ts';
 import { textAt, valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { Lookup } from './lookups.ts';
@@ -51,9 +51,12 @@ const CLAIM = 'PersistentVolumeClaim';
 const WORKLOADS =
   /^apps\/(?:Deployment|StatefulSet|DaemonSet|ReplicaSet)$|^batch\/CronJob$|^\/ReplicationController$/;
 
+export const isWorkload = ({ group, kind }: { group: string; kind: string }): boolean =>
+  WORKLOADS.test(`${group}/${kind}`);
+
 /** The objects that may exist, with the first claim of each template. Hooks that run are left out. */
 export function soughtAmong(objects: readonly KubeObject[], namespace: string): Sought[] {
-  return objects.flatMap((object) => {
+  const all = objects.flatMap((object): Sought[] => {
     const isHook = helmPhasesOf(object).length > 0;
     const isData = isConfig(object) || object.kind === CLAIM;
     if (isHook && !isData) return [];
@@ -62,6 +65,10 @@ export function soughtAmong(objects: readonly KubeObject[], namespace: string): 
     const part = isHook ? 'optional' : isData ? 'data' : partOf(object);
     return [{ ...own, part, labels: labelsOf(object.metadata.labels) }, ...claimsOf(object, own)];
   });
+  const claims = new Set(all.flatMap((one) => (one.kind === CLAIM ? `${one.namespace}/${one.name}` : [])));
+  const isNew = ({ namespace: home, name }: Sought): boolean =>
+    claims.size < claims.add(`${home}/${name}`).size;
+  return [...all, ...objects.flatMap((object) => mountedBy(object, namespace)).filter(isNew)];
 }
 
 /** A custom resource may stand for a workload with its claims, such as a database. */
@@ -78,6 +85,17 @@ function claimsOf(set: KubeObject, { namespace, name }: Lookup): Sought[] {
     name: `${textAt(template, '/metadata/name') ?? ''}-${name}-${typeof start === 'number' ? start : 0}`,
     labels: labelsOf(valueAt(set, '/spec/selector/matchLabels')),
   }));
+}
+
+/** The claims that pods name, such as the `existingClaim` of a chart. They count only after a restore. */
+function mountedBy(object: KubeObject, home: string): Sought[] {
+  if (partOf(object) !== 'workload') return [];
+  const { namespace } = lookupOf(object, home);
+  return listAt(podSpecOf(object), ['volumes']).flatMap((volume): Sought[] => {
+    const name = textAt(volume, '/persistentVolumeClaim/claimName');
+    const claim = { apiVersion: 'v1', kind: CLAIM, namespace, counts: false, labels: [RELEASE_LABEL] };
+    return name === undefined ? [] : [{ ...claim, name, part: 'optional' }];
+  });
 }
 
 function labelsOf(labels: unknown): string[] {
@@ -129,8 +147,13 @@ export function isMadeFrom(sought: Sought, live: KubeObject): boolean {
 }
 
 /** An object that a user has prepared under the same name has none of the labels. */
-function isLabelled({ labels }: Sought, { metadata: { labels: own = {} } }: KubeObject): boolean {
-  return labels.length === 0 || [...labels, RELEASE_LABEL].some((name) => name in own);
+function isLabelled({ labels, part }: Sought, { metadata }: KubeObject): boolean {
+  const { labels: own = {}, annotations = {} } = metadata;
+  if (labels.length > 0) return [...labels, RELEASE_LABEL].some((name) => name in own);
+  // Helm, Flux, Argo CD and Convoy all mark what they apply.
+  return (
+    part !== 'data' || Object.keys({ ...own, ...annotations }).some((name) => !name.startsWith('kubectl.'))
+  );
 }
 
 /** Other tools than Velero leave the labels of a Release on an object that Convoy has never written to. */

@@ -44,7 +44,11 @@ export function importSource(from: Foreign, around: Surroundings, part: number):
   const rendered = argoContent(spec, { from, around, namespace: home, part });
   if (rendered === undefined) return { from, release: undefined, findings, steps: {} };
   const { prepare = [], standIns = [] } = rendered;
-  const { source, content, keys } = withSignatures(spec, around, { ...rendered, namespace: home });
+  const { source, content, keys } = withSignatures(spec, around, {
+    ...rendered,
+    namespace: home,
+    from: metadata.namespace,
+  });
   const policy = spec.at('syncPolicy');
   const automated = policy.at('automated');
   const isAutomatic = policy.has('automated') && automated.flag('enabled') !== false;

@@ -1,5 +1,7 @@
 // Carries `signatureKeys` of an AppProject over. Argo CD checks them for each Git source of the project's Applications.
 import type { Content, Source } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { valueAt } from '../objects/pointer.ts';
 import { withVerify } from '../source/signed.ts';
 import { Fields } from './fields.ts';
 import type { Step, Surroundings } from './imported.ts';
@@ -12,33 +14,68 @@ interface Signatures {
   prepare: Step[];
 }
 
+interface Homes {
+  /** Of the Release or set. */
+  namespace: string;
+  /** Of the Application or ApplicationSet. */
+  from: string | undefined;
+}
+
 const NONE: Signatures = { verified: (source) => source, prepare: [] };
 
 /** @param spec of an Application. @returns `keys`: the steps that the handover needs for them */
 export function withSignatures(
   spec: Fields,
   around: Surroundings,
-  { source, content, namespace }: { source: Source; content: object; namespace: string },
+  { source, content, ...place }: { source: Source; content: object } & Homes,
 ): { source: Source; content: object; keys: Step[] } {
   const { helm } = content as Content;
   const { verified, prepare } = signaturesFor(spec, around, {
-    namespace,
+    ...place,
     sources: [source, helm?.valuesSource],
   });
   const values = helm?.valuesSource && { helm: { ...helm, valuesSource: verified(helm.valuesSource) } };
   return { source: verified(source), content: { ...content, ...values }, keys: prepare };
 }
 
+/** Argo CD checks its Git generators, too. The Releases of a set find their keys in its namespace. */
+export function withSignedGenerators(
+  application: unknown,
+  around: Surroundings,
+  { spec, namespace }: { spec: ReleaseSet['spec']; namespace: string },
+): { spec: ReleaseSet['spec']; keys: Step[] } {
+  const sources = [
+    ...spec.generators.map(({ folders, files }) => (folders ?? files)?.source),
+    ...['/source', '/content/helm/valuesSource'].map((path) => valueAt(spec.template.spec, path)),
+  ] as (Source | undefined)[];
+  const { verified, prepare } = signaturesFor(Fields.of(application, '', []), around, {
+    namespace,
+    from: namespace,
+    sources,
+  });
+  const generators = spec.generators.map((one) => ({
+    ...one,
+    ...(one.folders && { folders: { ...one.folders, source: verified(one.folders.source as Source) } }),
+    ...(one.files && { files: { ...one.files, source: verified(one.files.source as Source) } }),
+  }));
+  return { spec: { ...spec, generators }, keys: prepare };
+}
+
 function signaturesFor(
   spec: Fields,
   { all }: Surroundings,
-  { namespace, sources }: { namespace: string; sources: readonly (Source | undefined)[] },
+  { namespace, from, sources }: Homes & { sources: readonly (Source | undefined)[] },
 ): Signatures {
   if (!sources.some((source) => source?.git !== undefined)) return NONE;
   const name = spec.text('project') ?? 'default';
-  const project = all.find(
-    ({ object }) => object.kind === 'AppProject' && object.metadata.name === name,
-  )?.object;
+  const named = all
+    .map(({ object }) => object)
+    .filter(({ kind, metadata }) => kind === 'AppProject' && metadata.name === name);
+  // Several instances of Argo CD may each have one. If it is unclear which counts, the stricter one does.
+  const project =
+    named.find(({ metadata }) => metadata.namespace === from) ??
+    named.find((one) => valueAt(one, '/spec/signatureKeys/0') !== undefined) ??
+    named[0];
   if (project === undefined) {
     const why = `the AppProject ${name} is not in the input: if it has signatureKeys, add it, or no signature is checked any more`;
     spec.report('note', 'project', why);

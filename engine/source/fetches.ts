@@ -12,7 +12,10 @@ export interface Fetch {
   trust: 'Verified' | 'Fixed' | 'Unverified';
 }
 
-const FIXED_BY = ['/git/commit', '/oci/digest', '/http/digest', '/chart/digest', '/inline'];
+const FIXED_BY = ['/git/commit', '/oci/digest', '/http/digest', '/chart/digest'];
+
+/** An expression of a set may give null, which leaves a branch or a tag. */
+const isLiteral = (pin: unknown): boolean => typeof pin === 'string' && !pin.includes('<<');
 
 export function fetchesOf(object: Pick<Release, 'spec'> | Pick<ReleaseSet, 'spec'>): Fetch[] {
   const { spec } = object;
@@ -48,7 +51,9 @@ function fetchesIn(spec: unknown, at: string): Fetch[] {
 
 export function trustOf(source: unknown): Fetch['trust'] {
   if (['git', 'oci', 'chart'].some((kind) => isMap(valueAt(source, `/${kind}/verify`)))) return 'Verified';
-  return FIXED_BY.some((path) => valueAt(source, path) !== undefined) ? 'Fixed' : 'Unverified';
+  const isFixed =
+    valueAt(source, '/inline') !== undefined || FIXED_BY.some((path) => isLiteral(valueAt(source, path)));
+  return isFixed ? 'Fixed' : 'Unverified';
 }
 
 const unverifiedAmong = (fetches: readonly Fetch[]): string[] =>

@@ -34,9 +34,10 @@ spec:
       message: in this namespace, spec.source must be git, oci or chart, with verify
     - expression: >-
         !variables.isNew || variables.others.all(source,
-        source.?git.verify.hasValue() || source.?oci.verify.hasValue() || source.?chart.verify.hasValue() || has(source.inline) ||
-        source.?git.commit.hasValue() || source.?oci.digest.hasValue() || source.?chart.digest.hasValue() || source.?http.digest.hasValue())
-      message: in this namespace, valuesSource and the sources of generators need verify, a commit or a digest, and the generator image is not allowed
+        has(source.inline) ||
+        [source.?git.verify, source.?oci.verify, source.?chart.verify].exists(verify, type(verify.orValue(dyn(''))) == map) ||
+        [source.?git.commit, source.?oci.digest, source.?chart.digest, source.?http.digest].exists(pin, !pin.orValue('<<').contains('<<')))
+      message: in this namespace, valuesSource and the sources of generators need verify, a commit or a digest, not from an expression, and the generator image is not allowed
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -4,9 +4,7 @@ import type { Flags } from '../cli/flags.ts';
 const SPARE_MS = 60_000;
 
 /** Translates `--wait`, `--atomic` and their `--timeout` into the flags of Convoy (docs/guides/apply.md, "In a pipeline"). */
-export function asInHelm(given: Flags): Flags {
-  // `--take-ownership` has always meant all that `--force` does.
-  const flags = { ...given, force: given.force || given.takeOwnership };
+export function asInHelm(flags: Flags): Flags {
   if (!flags.wait && !flags.atomic) return flags;
   const { timeoutMs, deadlineMs } = flags;
   const times = timeoutMs !== undefined &&

@@ -8,6 +8,7 @@ import type { Session } from '../../client/session/session.ts';
 import { isRelease } from '../../engine/plan/deletion.ts';
 import { toolOf } from '../../engine/plan/takeover.ts';
 import { lostVerification } from '../../engine/source/fetches.ts';
+import type { Flags } from '../cli/flags.ts';
 
 /** Who writes the Release itself. */
 function managerOf(release: Release): string | undefined {
@@ -16,6 +17,28 @@ function managerOf(release: Release): string | undefined {
   if (owner !== undefined) return `the ${owner.kind} ${owner.name}`;
   if (labelledOwner(release) !== '') return `the Release ${labelledOwner(release)}`;
   return toolOf(release);
+}
+
+export const mayTake = ({ force, takeOwnership }: Flags): boolean => force || takeOwnership;
+
+/** `--take-ownership` allows all that `--force` does, except to stop checking signatures. @throws CliProblem */
+export function refuseChange(live: Release | undefined, wanted: Pick<Release, 'spec'>, flags: Flags): void {
+  if (live === undefined || flags.force) return;
+  const lost = lostVerification(live, wanted);
+  if (lost.length > 0) {
+    const { name, namespace = '' } = live.metadata;
+    throw new CliProblem(
+      `Release ${name} in ${namespace} would lose verify of ${lost.join(', ')}, so nothing was changed`,
+      {
+        why: [`it applies only signed versions, and its source is ${sourceText(live.spec.source)}`],
+        hints: [
+          'publish a signed version',
+          'to stop checking signatures, also for all later versions: add --force',
+        ],
+      },
+    );
+  }
+  if (!mayTake(flags)) refuseManaged(live, wanted);
 }
 
 /**
@@ -31,18 +54,6 @@ export function refuseManaged(release: Release, wanted: Pick<Release, 'spec'> = 
       hints: ['make the change there', 'to make it nevertheless: add --force. The manager may undo it'],
     });
   const { source } = release.spec;
-  const lost = lostVerification(release, wanted);
-  if (lost.length > 0)
-    throw new CliProblem(
-      `Release ${name} in ${namespace} would lose verify of ${lost.join(', ')}, so nothing was changed`,
-      {
-        why: [`it applies only signed versions of ${sourceText(source)}`],
-        hints: [
-          'publish a signed version there',
-          'to stop checking signatures, also for all later versions: add --force',
-        ],
-      },
-    );
   if (
     (source.git !== undefined && next.git === undefined) ||
     (source.flux !== undefined && next.flux === undefined)

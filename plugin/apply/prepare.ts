@@ -11,7 +11,7 @@ import { confirmPrunes } from './changes.ts';
 import { check, type Checked } from './check.ts';
 import { type Driver, inOrder } from './drive.ts';
 import type { Named } from './files.ts';
-import { refuseEnding, refuseManaged, refuseNesting } from './manager.ts';
+import { mayTake, refuseChange, refuseEnding, refuseNesting } from './manager.ts';
 import { typeInGit } from './remote.ts';
 import { type Wanted, wantedOf } from './wanted.ts';
 import { findChanges, findForeign, type ObjectChange } from '../../client/diff/changes.ts';
@@ -45,7 +45,7 @@ export async function prepare(
   ]);
   const prepared: Prepared[] = [];
   for (const { wanted, checked } of rendered) {
-    if (wanted.live !== undefined && !flags.force)
+    if (wanted.live !== undefined && !mayTake(flags))
       await refuseNesting(driver.session, wanted.live, checked.written);
     prepared.push({ wanted, checked, changes: await compare(call, { wanted, checked }) });
   }
@@ -140,7 +140,7 @@ export async function wantedAll(call: Invocation, driver: Driver, named: Named):
         client: driver.session.client,
         typeOf: (release) => typeOf(driver, release),
       });
-      if (live !== undefined && !flags.force && !flags.dryRun) refuseManaged(live, wanted.release);
+      if (!flags.dryRun) refuseChange(live, wanted.release, flags);
       return wanted;
     }),
   );

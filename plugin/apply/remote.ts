@@ -13,7 +13,7 @@ import { withVerify, verifyIn } from '../../engine/source/signed.ts';
 /** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. A mirror keeps only the version. */
 export function remoteSource(flags: Flags, before: Source): Source {
   const source = addressedSource(flags, before);
-  // If the new source cannot have verify, refuseManaged asks for --force.
+  // If the new source cannot have verify, refuseChange asks for --force.
   return withVerify(source, verifyIn(before)) ?? source;
 }
 

@@ -10,7 +10,7 @@ import type { Driver, Run } from './drive.ts';
 import { type Begun, followRollouts, Unanswered } from './follow.ts';
 import type { RolloutView } from './progress.ts';
 import { LOG_WIDTH } from './report.ts';
-import { refuseEnding, refuseManaged } from './manager.ts';
+import { refuseChange, refuseEnding } from './manager.ts';
 import { refuseOvertaken, withMark } from './mark.ts';
 import type { Prepared } from './prepare.ts';
 import { storeAndRequest, triesAgain } from './request.ts';
@@ -151,7 +151,7 @@ async function afterOthers(call: Invocation, driver: Driver, planned: Wanted): P
   refuseEnding(live);
   if (live?.metadata.resourceVersion === planned.live?.metadata.resourceVersion) return planned;
   const wanted = await planned.again(live);
-  if (live !== undefined && !call.flags.force) refuseManaged(live, wanted.release);
+  refuseChange(live, wanted.release, call.flags);
   return wanted;
 }
 

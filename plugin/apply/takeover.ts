@@ -12,12 +12,13 @@ import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
 import { helmRecordOf } from '../../source/chart/helmRecords.ts';
 import type { Flags } from '../cli/flags.ts';
 import type { Wanted } from './wanted.ts';
+import { mayTake } from './manager.ts';
 
 const NAMED = 20;
 
 /** A Release in a file is reviewed like one in Git, and adopts by its own rules. */
-export function mayTakeAll({ isFromFile }: Wanted, { force }: Flags): boolean {
-  return isFromFile || force;
+export function mayTakeAll({ isFromFile }: Wanted, flags: Flags): boolean {
+  return isFromFile || mayTake(flags);
 }
 
 /**

@@ -159,7 +159,9 @@ export const FLAGS = {
   atomic: toggle('As in helm: --wait, and take a version back that fails'),
   'show-values': toggle('With show: print the values of the chart instead of the objects'),
   'allow-empty': toggle('This time, accept a source without objects; a prune then deletes all'),
-  'take-ownership': toggle('Take over objects that exist already; includes --force'),
+  'take-ownership': toggle(
+    'Take over objects that exist already; allows what --force does, except to remove verify',
+  ),
   retry: toggle('Try a version again that has failed or was rolled back'),
   'create-namespace': toggle('Create the namespace if it does not exist'),
   yes: { ...toggle('Do not ask'), alias: 'y' },

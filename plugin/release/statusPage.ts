@@ -16,7 +16,7 @@ import { waveTable } from '../waves/page.ts';
 import { hookTable } from './hookTable.ts';
 import { rolloutFields } from './rolloutFields.ts';
 import { sourceText } from '../../source/read/kinds.ts';
-import { signatureText } from '../../client/text/signature.ts';
+import { signatureOf } from '../../client/text/signature.ts';
 
 export interface InventorySectionOptions extends Page {
   /** Show every object, not only those that are not healthy or not applied. */
@@ -204,7 +204,7 @@ function facts(release: Release, page: Page): string[] {
   return [
     ...field(page, 'Source', sourceText(spec.source)),
     ...field(page, '', fetched),
-    ...field(page, '', source && signatureText(source)),
+    ...field(page, '', signatureOf(release)),
     ...field(page, 'Target', `${clusterText(release)}; default namespace ${namespace}`),
     ...field(page, 'Sync', syncText(release)),
     ...renders(release, page),

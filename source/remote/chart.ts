@@ -21,7 +21,7 @@ type ChartSource = NonNullable<Release['spec']['source']['chart']>;
 const ARCHIVE_TYPES = 'application/gzip,application/octet-stream';
 
 const ifOtherDigest =
-  'if the index is outdated and you trust this file, set spec.source.chart.digest to its digest, with its exact version';
+  'if the index is outdated and you trust this file, set spec.source.chart.digest to its digest, with its exact version. For a dependency, the digest is in spec.content.remotes[].charts';
 
 /** The results of searches, for as long as an index is the latest one. */
 const found = new WeakMap<RemoteContent, Map<string, IndexEntry>>();

@@ -3,11 +3,13 @@ import type { InventoryEntry } from '../../../api/inventory.ts';
 import { apiVersionOf, type KubeObject, type ObjectKey, storeKey } from '../../../api/object.ts';
 import type { Release, ReleaseStatus } from '../../../api/release.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
+import { readLive } from '../../../apply/live/ownership.ts';
 import type { Inventory } from '../../../apply/stored/inventory.ts';
-import { type Verdict, verdictOf } from '../../../engine/chart/parts.ts';
+import { isWorkload, type Verdict, verdictOf } from '../../../engine/chart/parts.ts';
 import { isJob } from '../../../engine/health/workloads.ts';
 import { isRestoredByVelero, mayShowInstallation } from '../../../engine/objects/installed.ts';
 import { omit } from '../../../engine/objects/value.ts';
+import { withEditedSecrets } from '../../../engine/plan/chartPlan.ts';
 import { hasHookAhead, withNewTarget } from '../../../engine/status/arrival.ts';
 import { KubeClient } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
@@ -40,12 +42,10 @@ export async function checkTarget(run: ReleaseRun): Promise<void> {
   }
   const { target, live, inventory } = replaced;
   const verdict = await verdictOn(run, replaced);
-  if (verdict !== 'Continue') await forgetInstallation(run, { store, inventory }, verdict);
   // In one write: without a target, a rebuild before the next checkpoint would pass for drift.
-  else
-    await stored.write(
-      live ? { ...settled, target: { ...target, id: idOf(live) } } : omit(settled, 'target'),
-    );
+  const seen = live && { target: { ...target, id: idOf(live) } };
+  if (verdict === 'Continue') await stored.write({ ...omit(settled, 'target'), ...seen });
+  else await forgetInstallation(run, { store, inventory, ...(verdict === 'Upgrade' && seen) }, verdict);
 }
 
 interface Replacement {
@@ -95,7 +95,7 @@ async function verdictOn(run: ReleaseRun, { target, live, inventory }: Replaceme
           .load(services.target, release, renderRef)
           .catch(unless((error) => error instanceof RenderUnreadable));
   run.redaction.hide(rendered?.secrets ?? []);
-  const plan = rendered && planRender(rendered, release);
+  const plan = rendered && withEditedSecrets(planRender(rendered, release), release);
   const hasCheckpoint = status.arrival?.state === 'Checkpoint';
   const isRestored = hasCheckpoint || (live !== undefined && isRestoredByVelero(live));
   const found = await partsOn(run, plan ? objectsIn(plan) : inventory.entries().map(outlineOf), {
@@ -133,6 +133,14 @@ export async function confirmTarget(run: ReleaseRun, inventory: Inventory): Prom
   throw new Halt(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
 }
 
+/** Whether a workload of the applied version is gone, as after a restore without them. Costs no request while watches see them. */
+export async function lacksWorkloads(run: ReleaseRun, inventory: Inventory): Promise<boolean> {
+  const workloads = inventory.entries().filter((entry) => entry.purged !== true && isWorkload(entry));
+  if (areSeen(run, workloads)) return false;
+  for (const entry of workloads) if ((await readLive(run.services.target, entry)) === undefined) return true;
+  return false;
+}
+
 function appliedIn(inventory: Inventory): InventoryEntry[] {
   return inventory.entries().filter(({ uid }) => uid !== undefined);
 }
@@ -148,11 +156,11 @@ function areSeen({ services, release }: ReleaseRun, entries: readonly InventoryE
 
 async function forgetInstallation(
   { services, stored, release }: ReleaseRun,
-  { store, inventory }: { store: InventoryStore; inventory: Inventory },
+  { store, inventory, ...seen }: { store: InventoryStore; inventory: Inventory; target?: Target },
   verdict: Exclude<Verdict, 'Continue'>,
 ): Promise<void> {
   const { status: before = {} } = stored.release;
-  const status = withNewTarget(before, verdict === 'Install' ? 'Empty' : 'Data');
+  const status = { ...withNewTarget(before, verdict === 'Install' ? 'Empty' : 'Data'), ...seen };
   const hasRun = ({ namespace, name }: ObjectKey): boolean =>
     status.jobs?.some((job) => job.namespace === namespace && job.name === name) === true;
   // A recorded health says that the render has applied the object, and a Job that was applied does not run again.

@@ -3,6 +3,7 @@ import { verdictOf } from '../../../engine/chart/parts.ts';
 import { Halt } from '../../base/halt.ts';
 import type { Rolling } from '../health/rollout.ts';
 import { haveVersionOf, objectsIn, partsOn } from '../rendering/parts.ts';
+import { lacksWorkloads } from '../start/target.ts';
 import type { Preparation } from './attempt.ts';
 
 /** @throws Halt `HookFailed` if a hook of this version had failed before the backup, and nobody has asked for it since */
@@ -24,7 +25,11 @@ export async function lookAtTarget({ run, current, hooks }: Rolling): Promise<Pr
   const { lastSuccessful, arrival } = run.release.status ?? {};
   const { plan, rendered, inventory } = current;
   const { chart } = rendered;
-  if ((lastSuccessful !== undefined && arrival === undefined) || !hooks.areAllAhead) return {};
+  if (!hooks.areAllAhead) return {};
+  if (lastSuccessful !== undefined && arrival === undefined) {
+    if (await lacksWorkloads(run, inventory)) hooks.noteMissingWorkloads();
+    return {};
+  }
   if (chart?.hooks === 'None') {
     hooks.skipAll();
     return {};

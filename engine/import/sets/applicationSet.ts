@@ -6,6 +6,7 @@ import type { ReleaseSet } from '../../../api/set.ts';
 import { isMap } from '../../objects/value.ts';
 import { ADVISED_GRACE } from '../../objects/advisedGrace.ts';
 import { importSource, whole, WITHOUT_FINALIZERS } from '../argo.ts';
+import { withSignedGenerators } from '../argoSignatures.ts';
 import { APPLICATIONS, partName, partsOf } from '../argoSource.ts';
 import { Fields, type Finding } from '../fields.ts';
 import { deleteStep, type Foreign, type Imported, type Surroundings } from '../imported.ts';
@@ -97,12 +98,15 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
       }),
     };
     const release = settings.prune === undefined ? imported.release : withGrace(imported.release);
-    const set = {
-      apiVersion: API_VERSION,
-      kind: 'ReleaseSet',
-      metadata,
-      spec: { ...specOf(made, templateOf(release, application, dialect), dialect), ...settings },
-    };
+    const { spec: own, keys } = withSignedGenerators(application.object['spec'], around, {
+      spec: {
+        ...specOf(made, templateOf(release, application, dialect), dialect),
+        ...settings,
+      } as ReleaseSet['spec'],
+      namespace,
+    });
+    const set = { apiVersion: API_VERSION, kind: 'ReleaseSet', metadata, spec: own };
+    const steps = { ...stepsOf(from), ...(keys.length > 0 && { prepare: keys }) };
     findings.push({
       field: 'metadata.namespace',
       fate: 'note',
@@ -112,7 +116,7 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
     // What the template has lost with its secret values is secret, whatever the generator calls it.
     const [used, left] = [parametersIn(convert(true), dialect), parametersIn(imported, dialect)];
     return withoutSecrets(
-      { from, release: undefined, made: set, part, findings: written, steps: stepsOf(from) },
+      { from, release: undefined, made: set, part, findings: written, steps },
       showsSecrets,
       (name) => used.has(name) && !left.has(name),
     );

@@ -171,6 +171,7 @@ test('The policy of the guide rejects a source without verify, but not the suspe
     [{ git }, true],
     [signed, false],
     [fixed, false],
+    [{ git: { ...git, commit: '<< null >>' } }, true],
   ] as const) {
     const answers = [
       await patch(withValues(source)),

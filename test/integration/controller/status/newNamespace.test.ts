@@ -86,6 +86,7 @@ test('Lifecycle hooks do not run over objects that have their version already', 
 
 test('A forced sync goes on without an upgrade hook that fails while workloads are missing', async () => {
   await releases.createSecret('db', { password: 'restored', round: '1' });
+  await kubectl('label secret db app.kubernetes.io/managed-by=Helm');
   await createChart(releases, chartOf(SECRET, WEB, FAILING.replace('"2"', '"1"')));
   expect(readyMessage(await releases.ready('HookFailed'))).toContain('To go on without it');
   expect(await kubectl('get jobs,pods -l velero.io/exclude-from-backup=true -o name')).toMatch(/job.*\npod/);
@@ -115,6 +116,20 @@ test.for([
     expect(await kubectl('get jobs -o name')).toContain('migrate');
   },
 );
+
+test('A newer source can be forced after a restore without workloads', LONG_ONLY, async () => {
+  await createChart(releases, chartOf(SECRET, WEB, FAILING));
+  await releases.ready('Applied');
+  await releases.patch({ spec: { suspend: true } });
+  await setRound(releases, 2);
+  const backup = await backUp();
+  await loseNamespace();
+  await restore(cluster, without(backup, 'web'));
+  await releases.patch({ spec: { suspend: null } });
+  expect(readyMessage(await releases.ready('HookFailed'))).toContain('To go on without it');
+  await releases.requestSyncAndWait('on', { force: true });
+  expect(await kubectl('get deployments -o name')).toContain('web');
+});
 
 test('A restored Release whose data is elsewhere runs no hook', LONG_ONLY, async () => {
   await createChart(releases, chartOf(WEB, hookJob('seed', 'pre-install')));

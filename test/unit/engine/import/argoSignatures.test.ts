@@ -40,3 +40,23 @@ test('The handover copies the keys from Argo CD', () => {
     /argocd-gpg-keys-cm .*"0123456789ABCDEF".* -n shop create secret generic signers-default/,
   );
 });
+
+test('A set verifies its generator, too, with the keys of the project beside it', () => {
+  const source = { repoURL: 'https://git.example/shop.git', path: '{{path}}' };
+  const set = objectOf('ApplicationSet', 'all', {
+    generators: [{ git: { repoURL: source.repoURL, revision: 'main', directories: [{ path: 'apps/*' }] } }],
+    template: {
+      metadata: { name: '{{path.basename}}' },
+      spec: { project: 'default', source, destination: { name: 'in-cluster', namespace: 'shop' } },
+    },
+  });
+  const other = objectOf('AppProject', 'default', {});
+  other.object.metadata.namespace = 'argocd-dev';
+  const all = [other, objectOf('AppProject', 'default', { signatureKeys }), set];
+  const [one] = importAll({ all, repository: undefined, typeAt: () => 'yaml' });
+  const verified = { source: { git: { verify: { secretRef } } } };
+  expect(one?.made).toMatchObject({
+    spec: { generators: [{ folders: verified }], template: { spec: verified } },
+  });
+  expect(one?.steps.prepare?.flat().join(' ')).toContain('-n argocd create secret generic signers-default');
+});

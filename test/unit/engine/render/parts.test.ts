@@ -17,6 +17,9 @@ const settings = objectOf('ConfigMap', 'settings');
 const kept = objectOf('Secret', 'kept', { annotations: { 'helm.sh/resource-policy': 'keep' } });
 const account = objectOf('ServiceAccount', 'db');
 const claim = objectOf('PersistentVolumeClaim', 'data-db-0');
+const bare = objectOf('Secret', 'bare', { labels: {} });
+const volumes = [{ persistentVolumeClaim: { claimName: 'data-db-0' } }];
+const mounting = objectOf('StatefulSet', 'db', {}, { spec: { template: { spec: { volumes } } } });
 const ALL = [set, settings, kept, account];
 
 const withMetadata = (one: KubeObject, more: object) => ({ ...one, metadata: { ...one.metadata, ...more } });
@@ -32,6 +35,10 @@ test.each<[string, string, KubeObject[], { arrival?: Arrival; hasVersion?: boole
     ['what a deletion has left', 'Install', [by('convoy', kept), claim], {}],
     ['a prepared object', 'Install', [prepared(settings)], {}],
     ['a prepared claim in a rebuilt target', 'Install', [prepared(claim)], { arrival: 'Empty' }],
+    ['a prepared object, if the render has no labels', 'Install', [bare], { render: [bare, set] }],
+    ['that object from Convoy', 'Upgrade', [by('convoy', bare)], { render: [bare, set] }],
+    ['a mounted claim from Velero', 'Upgrade', [byVelero(claim)], { render: [mounting] }],
+    ['a mounted claim in a rebuilt target', 'Install', [claim], { arrival: 'Empty', render: [mounting] }],
     ['a claim, and a checkpoint', 'Continue', [prepared(claim)], { arrival: 'Checkpoint' }],
     [
       'another version than that of the checkpoint',

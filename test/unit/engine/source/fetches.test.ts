@@ -4,7 +4,7 @@ import { RELEASE, type Release } from '../../../../api/release.ts';
 import { RELEASE_SET, type ReleaseSet } from '../../../../api/set.ts';
 import { source } from '../../../../api/source.ts';
 import { commitLink } from '../../../../client/dashboard/commitLink.ts';
-import { signatureText } from '../../../../client/text/signature.ts';
+import { signatureOf, signatureText } from '../../../../client/text/signature.ts';
 import { reviewSet } from '../../../../engine/admission/set.ts';
 import {
   fetchesOf,
@@ -61,6 +61,7 @@ const KINDS: Record<string, [spec: unknown, trust: string][]> = {
   git: [
     [{ tag: 'v1' }, 'Unverified'],
     [{ commit }, 'Fixed'],
+    [{ commit: '<< one.?commit.orValue(null) >>' }, 'Unverified'],
     [{ commit, verify }, 'Verified'],
   ],
   oci: [
@@ -140,4 +141,22 @@ test.each([
   expect(commitLink(repository, `main@sha1:${commit}, values main@sha1:${'b'.repeat(40)}`)).toBe(
     start + commit,
   );
+});
+
+test.each([
+  ['is pinned to', { pin: { renderRef: 'old' } }, 'a', 'the version that runs is not verified: values.'],
+  ['has not left', {}, 'b', 'the version that runs is not verified: values.'],
+  ['has verified since', {}, 'a', 'signed by ci'],
+])('A Release that %s a version with unverified values', (_, spec, revision, text) => {
+  const entry = {
+    number: 1,
+    renderRef: 'old',
+    revision: 'a',
+    appliedAt: '',
+    signer: 'ci',
+    unverified: ['values'],
+  };
+  const status = { source: { revision, signer: 'ci' }, history: [entry] };
+  const release = { metadata: { name: 'a' }, spec: { source: signed, ...spec }, status };
+  expect(signatureOf(release as Parameters<typeof signatureOf>[0])).toContain(text);
 });
