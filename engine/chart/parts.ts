@@ -146,14 +146,9 @@ export function isMadeFrom(sought: Sought, live: KubeObject): boolean {
   return sought.counts && isLabelled(sought, live) && showsInstallation(live);
 }
 
-/** An object that a user has prepared under the same name has none of the labels. */
-function isLabelled({ labels, part }: Sought, { metadata }: KubeObject): boolean {
-  const { labels: own = {}, annotations = {} } = metadata;
-  if (labels.length > 0) return [...labels, RELEASE_LABEL].some((name) => name in own);
-  // Helm, Flux, Argo CD and Convoy all mark what they apply.
-  return (
-    part !== 'data' || Object.keys({ ...own, ...annotations }).some((name) => !name.startsWith('kubectl.'))
-  );
+/** An object that a user has prepared under the same name has none of the labels. If the render has none, it may hold a password that counts. */
+function isLabelled({ labels }: Sought, { metadata: { labels: own = {} } }: KubeObject): boolean {
+  return labels.length === 0 || [...labels, RELEASE_LABEL].some((name) => name in own);
 }
 
 /** Other tools than Velero leave the labels of a Release on an object that Convoy has never written to. */

@@ -171,7 +171,6 @@ test('The policy of the guide rejects a source without verify, but not the suspe
     [{ git }, true],
     [signed, false],
     [fixed, false],
-    [{ git: { ...git, commit: '<< null >>' } }, true],
   ] as const) {
     const answers = [
       await patch(withValues(source)),
@@ -181,6 +180,11 @@ test('The policy of the guide rejects a source without verify, but not the suspe
     ];
     for (const answer of answers) expect(answer).toMatch(isRefused ? refusal : /patched|"uid"/);
   }
+  const optional = { git: { ...git, commit: '<< null >>' } };
+  expect(await create({ files: { source: optional, include: ['a'] } }, { source: signed })).toContain(
+    refusal,
+  );
+  expect(await create({ list: [{ name: 'a' }] }, withValues(optional))).toContain(refusal);
   expect(await create({ image: { repository: 'a.example/b', semver: '*' } }, { source: signed })).toContain(
     refusal,
   );

@@ -86,7 +86,6 @@ test('Lifecycle hooks do not run over objects that have their version already', 
 
 test('A forced sync goes on without an upgrade hook that fails while workloads are missing', async () => {
   await releases.createSecret('db', { password: 'restored', round: '1' });
-  await kubectl('label secret db app.kubernetes.io/managed-by=Helm');
   await createChart(releases, chartOf(SECRET, WEB, FAILING.replace('"2"', '"1"')));
   expect(readyMessage(await releases.ready('HookFailed'))).toContain('To go on without it');
   expect(await kubectl('get jobs,pods -l velero.io/exclude-from-backup=true -o name')).toMatch(/job.*\npod/);
