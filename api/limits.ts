@@ -143,3 +143,6 @@ export const MAX_SIGNER = 512;
 /** The unverified fields that a status names, and the length of each. */
 export const MAX_UNVERIFIED = 16;
 export const MAX_UNVERIFIED_TEXT = 64;
+
+/** Of the entries of `status.leftOut`. */
+export const MAX_LEFT_OUT = 500;

@@ -5,6 +5,7 @@ import {
   MAX_ALLOWANCES,
   MAX_ALLOWED_PATHS,
   MAX_ANNOUNCED,
+  MAX_LEFT_OUT,
   MAX_POINTER,
   MAX_REASON,
   MAX_UNFINISHED,
@@ -488,6 +489,12 @@ export const releaseStatus = object('Observed state of the Release; written only
     stringMap('The version of each input of the current render that other Releases can have, too.', {
       maxProperties: 66,
       maxLength: 1024,
+    }),
+  ),
+  leftOut: optional(
+    stringMap('A digest of each object that `spec.content.leaveOut` removes, to warn if it changes.', {
+      maxProperties: MAX_LEFT_OUT,
+      maxLength: 8,
     }),
   ),
   chart: optional(chart),

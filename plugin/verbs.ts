@@ -684,6 +684,9 @@ export const VERBS: readonly Verb[] = [
       'repo',
       'variables',
       'sets',
+      'write',
+      'check',
+      'prune',
       'strict',
       'verify',
       'target-context',
@@ -691,10 +694,12 @@ export const VERBS: readonly Verb[] = [
     ],
     flagTexts: {
       namespace: 'Namespace of the Helm release. With -f: namespace for objects that have none',
+      prune: 'With --write: remove the files whose application is gone, unless you have edited them',
       'show-secrets': 'Print values that may be secret, instead of naming a Secret',
     },
     examples: [
       ['import -f application.yaml', 'Read Applications, Kustomizations or HelmReleases, with their sources'],
+      ['import -f clusters/production --write convoy/production', 'Write files that Convoy follows in Git'],
       ['import -f clusters/production --verify', 'Also prove that a handover changes no object'],
       ['import helm/shop -n apps --repo https://charts.example', 'Read an installed Helm release'],
     ],

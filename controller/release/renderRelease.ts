@@ -28,6 +28,7 @@ export type RenderFindings = Findings<
   | 'bases'
   | 'chart'
   | 'inputs'
+  | 'leftOut'
   | 'pin'
   | 'render'
   | 'isLight'
@@ -74,7 +75,8 @@ export async function renderRelease(given: ReleaseRun, request: SyncRequest | un
       render: { renderRef: rendered.renderRef, revision },
       isLight: isLight(rendered),
     });
-    if (pin !== undefined) refusePinAsInstall(run, rendered.renderRef, request);
+    if (pin === undefined) found.leftOut = rendered.leftOut && redacted(rendered.leftOut, run);
+    else refusePinAsInstall(run, rendered.renderRef, request);
     const plan = planRender(rendered, run.release);
     refuseOutside(services.target, plan);
     warnOfRender(run, rendered, plan);
@@ -128,4 +130,12 @@ function refuseOutside({ onlyNamespace }: TargetCluster, plan: Plan): void {
   const why = `the controller is limited to namespace ${onlyNamespace} (--namespace); nothing was applied`;
   const message = [...firstLines(lines, NAMED), why].join('\n');
   throw new Halt(message, { reason: 'AccessDenied', stage: 'DryRun', resume: 'change' });
+}
+
+/** A name may be made of secret variables. */
+function redacted(
+  byName: Readonly<Record<string, string>>,
+  { redaction }: ReleaseRun,
+): Record<string, string> {
+  return Object.fromEntries(Object.entries(byName).map(([name, value]) => [redaction.apply(name), value]));
 }

@@ -10,7 +10,7 @@ import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
 import { withoutRelease, type Foreign, type Imported, type Surroundings } from './imported.ts';
 import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
-import { addSshLogins } from './sshLogins.ts';
+import { addGitLogins } from './gitLogins.ts';
 import { firstLines } from '../../api/text.ts';
 
 const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings) => Imported | Imported[]>> =
@@ -87,7 +87,7 @@ export function importAll(around: Surroundings): Imported[] {
       : withoutSecrets(one, around.showsSecrets === true);
   });
   relate(all, around.all);
-  for (const one of all) addSshLogins(one, around.all);
+  for (const one of all) addGitLogins(one, around.all);
   const idOf = ({
     from: { object },
     made,

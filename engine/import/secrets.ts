@@ -102,6 +102,15 @@ function flagBefore(items: readonly unknown[], index: number): string | undefine
   return /^--(?!no-)[\w-]+$/.test(before) && isPasswordKey(before) ? before.slice(2) : undefined;
 }
 
+/** `secretKey` is the password of an object store, unless a field beside it names a Secret or its origin. */
+function namesKey(field: string, text: string, siblings: Record<string, unknown>): boolean {
+  const namesSecret = ([name, value]: [string, unknown]): boolean =>
+    /^(?:existing\w*secret\w*|\w*secret_?(?:name|ref)|remote_?(?:key|ref))$/i.test(name) &&
+    name !== field &&
+    (isMap(value) || (typeof value === 'string' && value !== ''));
+  return /^secret_?key$/i.test(field) && WORDS.test(text) && Object.entries(siblings).some(namesSecret);
+}
+
 /** The places of the secret values below one. @param key what the value is called */
 export function secretsIn(value: unknown, secrecy: Secrecy, key = ''): Path[] {
   if (Array.isArray(value))
@@ -125,7 +134,9 @@ export function secretsIn(value: unknown, secrecy: Secrecy, key = ''): Path[] {
           ? 'stringData'
           : field;
     // `secretKeyRef: {name, key}` and its like only name a Secret.
-    const isName = /(?:Ref|existingSecret|secretKeys)$/i.test(key) && typeof below === 'string';
+    const isName =
+      typeof below === 'string' &&
+      (/(?:Ref|existingSecret|secretKeys)$/i.test(key) || namesKey(field, below, value));
     return secretsIn(below, secrecy, isName ? '' : called).map((path) => [field, ...path]);
   });
 }

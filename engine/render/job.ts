@@ -7,6 +7,7 @@ import { RenderError } from '../objects/errors.ts';
 import type { RenderLimits } from '../objects/limits.ts';
 import type { Scope } from '../objects/types.ts';
 import { type SourceFile, type TextFile, selectFiles } from '../source/files.ts';
+import { type LeftOut, leftOutOf } from './leftOut.ts';
 import { withoutNulls } from './nulls.ts';
 import { type ContentRules, rulesOf, renderTexts } from './render.ts';
 import type { Content } from '../../api/release.ts';
@@ -58,6 +59,8 @@ export interface RenderResult {
   unknown: { key: ObjectKey; apiVersion: string }[];
   /** Objects that the source has, but that are neither applied nor pruned. A stored render does not have them. */
   skipped?: ObjectKey[];
+  /** Set with `content.leaveOut`. A stored render does not have it. */
+  leftOut?: LeftOut;
 }
 
 /** The error of a render. It is part of the outcome, because error classes are lost between processes. */
@@ -133,7 +136,7 @@ function idOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): strin
 }
 
 function resultOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): RenderResult {
-  const { written, warnings, unknown, skipped } = renderTexts(texts, {
+  const { written, warnings, unknown, skipped, leftOut } = renderTexts(texts, {
     targetNamespace: job.targetNamespace,
     mutations: job.mutations,
     allowEmpty: job.allowEmpty,
@@ -152,6 +155,7 @@ function resultOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): R
     warnings,
     unknown: unknown.map((object) => ({ key: keyOf(object), apiVersion: object.apiVersion })),
     ...(skipped.length > 0 && { skipped }),
+    ...((job.leaveOut ?? []).length > 0 && { leftOut: leftOutOf(leftOut) }),
   };
 }
 

@@ -86,7 +86,7 @@ export function unknownKindsProblem({ unknown }: Pick<RenderResult, 'unknown'>):
 }
 
 /** The rendered objects of a Release. */
-export interface ReleaseRender extends Pick<RenderResult, 'skipped'> {
+export interface ReleaseRender extends Pick<RenderResult, 'skipped' | 'leftOut'> {
   renderRef: string;
   /** Sorted by key, with the owner labels. Integers beyond 2^53 are exact only in `bodies`. */
   objects: KubeObject[];
@@ -104,6 +104,7 @@ export function releaseRenderOf({
   warnings,
   unknown,
   skipped,
+  leftOut,
 }: Omit<RenderResult, 'canonical'>): ReleaseRender {
   const parsed = bodies.map((body) => ({ body, object: JSON.parse(body.text) as KubeObject }));
   return {
@@ -111,6 +112,7 @@ export function releaseRenderOf({
     objects: parsed.map(({ object }) => object),
     warnings,
     ...(skipped && { skipped }),
+    ...(leftOut && { leftOut }),
     unknown: new Set(unknown.map(({ key }) => keyString(key))),
     bodies: new Map(parsed.map(({ object, body }) => [bodyKey(object), body])),
   };

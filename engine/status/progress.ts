@@ -52,6 +52,8 @@ interface OfRender {
   render?: RenderId;
   /** See `status.inputs`. */
   inputs?: Readonly<Record<string, string>>;
+  /** See `status.leftOut`. */
+  leftOut?: ReleaseStatus['leftOut'] | undefined;
   /** Undefined if the source is no chart. */
   chart?: CurrentChart | undefined;
   pin?: ReleaseStatus['pin'] | undefined;

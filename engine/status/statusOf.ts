@@ -58,6 +58,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
         : Object.keys(progress.inputs).length > 0
           ? progress.inputs
           : undefined,
+    leftOut: 'leftOut' in progress ? progress.leftOut : before.leftOut,
     pin: 'pin' in progress ? progress.pin : before.pin,
     rollout: 'rollout' in progress ? rolloutOf(progress.rollout, before.rollout) : before.rollout,
     lastAttempted: lastAttemptedOf(before.lastAttempted, progress, now),

@@ -2823,6 +2823,13 @@ spec:
                   additionalProperties:
                     type: string
                     maxLength: 1024
+                leftOut:
+                  type: object
+                  description: A digest of each object that `spec.content.leaveOut` removes, to warn if it changes.
+                  maxProperties: 500
+                  additionalProperties:
+                    type: string
+                    maxLength: 8
                 chart:
                   type: object
                   required:

@@ -7,9 +7,10 @@ import { reviewRelease } from '../../engine/admission/release.ts';
 import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';
 import { isReadyAtStart } from '../../engine/pods/workload.ts';
+import { leftOutWarnings } from '../../engine/render/leftOut.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import type { Inputs } from '../../engine/waves/inputs.ts';
+import { inputNameOf, type Inputs } from '../../engine/waves/inputs.ts';
 import { findProgram } from '../../source/programs/find.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { Secrecy } from '../../client/compare/secrecy.ts';
@@ -99,6 +100,11 @@ export async function check(
     const plan = checkedPlan(release, objects, secrecy);
     const ofRender = [
       ...made.render.warnings,
+      ...leftOutWarnings(
+        wanted.live?.status?.leftOut,
+        made.render.leftOut,
+        made.inputs?.[inputNameOf(spec.source)],
+      ),
       ...(made.notes ?? []),
       ...plan.invalid.map(invalidText),
       ...idleDeleteHooks(plan, release),

@@ -74,10 +74,18 @@ function repositoryOf(address = ''): string | undefined {
 }
 
 function remotesOf(folder: string): string[] {
+  return addressesOf(folder).flatMap((address) => repositoryOf(address) ?? []);
+}
+
+/** Of the remotes of a checkout, that of `origin` first. */
+export function addressesOf(folder: string): string[] {
   const config = join(folder, '.git', 'config');
   const text = isA('file', config) ? readFileSync(config, 'utf8') : '';
   const remotes = text.split(/^\[/m).filter((section) => section.startsWith('remote '));
-  return remotes.flatMap((section) => repositoryOf(/^\s*url\s*=\s*(\S+)/m.exec(section)?.[1]) ?? []);
+  const isOrigin = (section: string): number => Number(section.startsWith('remote "origin"'));
+  return remotes
+    .sort((a, b) => isOrigin(b) - isOrigin(a))
+    .flatMap((section) => /^\s*url\s*=\s*(\S+)/m.exec(section)?.[1] ?? []);
 }
 
 /** The revision of a source if the checkout may be at another one. A branch of the user's own stands for the default branch. */

@@ -19,11 +19,13 @@ import { objectsIn } from './input.ts';
 import { followed, type Input } from './follow.ts';
 import { progressOn } from './progress.ts';
 import { isA } from '../offline/diskTree.ts';
-import { discreet, importText, lossesOf, needsEdit, originOf, tally } from './output.ts';
+import { lossesOf, needsEdit, tally, warningsOf } from './findings.ts';
+import { discreet, importText } from './output.ts';
 
 /**
- * `import -f FILE…` and `import helm/NAME`: prints Releases for the applications of other tools, and changes nothing.
- * @returns 1 if there is no Release, with `--strict` if anything is not carried over, or with `--verify` if a Release is not ready
+ * `import -f FILE…` and `import helm/NAME`: prints Releases for the applications of other tools, or writes them to a folder.
+ * @returns 1 if there is no Release, with `--strict` if anything is not carried over, with `--verify` if a Release is not ready,
+ * or with `--check` if the folder is out of date
  */
 export const importCommand: Command = async (call) => {
   const { flags, name, io } = call;
@@ -35,13 +37,27 @@ export const importCommand: Command = async (call) => {
   const warn = (text: string): void => {
     io.stderr.write(`Warning: ${printable(discreet(text))}\n`);
   };
+  if (flags.write === '' || (flags.write === undefined && (flags.check || flags.prune === true)))
+    throw usageProblem(
+      `${flags.check ? '--check' : flags.prune === true ? '--prune' : '--write'} needs a folder`,
+      'name it with --write FOLDER',
+    );
   const found =
     name === undefined
       ? await fromFiles(call, warn)
-      : [await validated(await fromHelm(call, name.slice('helm/'.length)))];
-  const all = flags.verify ? await (await import('./verifyAll.ts')).verifyAll(found, call) : found;
-  io.stdout.write(await importText(all, verifyCommand(call)));
-  for (const one of all) for (const loss of lossesOf(one)) warn(`${originOf(one)}: ${loss}`);
+      : { all: [await validated(await fromHelm(call, name.slice('helm/'.length)))] };
+  const isEmpty = found.all.every((one) => (one.release ?? one.made) === undefined);
+  // The files do not depend on what --verify finds.
+  const written =
+    flags.write === undefined || isEmpty
+      ? undefined
+      : await (await import('./folder/write.ts')).writeFolder(flags.write, found, call);
+  const all = flags.verify ? await (await import('./verifyAll.ts')).verifyAll(found.all, call) : found.all;
+  // The steps name the files of what was imported, not of what --verify has found.
+  if (!flags.check)
+    io.stdout.write(await importText(written ? found.all : all, verifyCommand(call), written));
+  if (!flags.check || flags.strict || flags.verify || written === undefined)
+    for (const text of warningsOf(written ? [...all, written.root] : all)) warn(text);
   const made = all.filter(({ release }) => release !== undefined);
   const sets = all.filter((one) => one.made?.kind === 'ReleaseSet');
   const lost = all.filter((one) => (one.release ?? one.made) === undefined).length;
@@ -49,6 +65,7 @@ export const importCommand: Command = async (call) => {
     `${sets.length === 0 ? '' : `${tally(sets, 'ReleaseSet')}; `}${tally(made, 'Release')}; ${lost} not imported\n`,
   );
   const hasFailed =
+    (flags.check && written?.isOutOfDate === true) ||
     (flags.strict && all.some((one) => lossesOf(one).length > 0)) ||
     (flags.verify && [...made, ...sets].some(needsEdit));
   return made.length + sets.length === 0 || hasFailed ? 1 : 0;
@@ -60,7 +77,10 @@ const IMAGE_POLICY: Finding = {
   why: 'comments are not kept: copy those with $imagepolicy into the Release, or the image automation of Flux stops',
 };
 
-async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void): Promise<Imported[]> {
+async function fromFiles(
+  { flags, io }: Invocation,
+  warn: (text: string) => void,
+): Promise<{ all: Imported[]; checkouts: Checkouts }> {
   const { namespace, repo: repository, showSecrets: showsSecrets } = flags;
   const given = flags.variables === undefined ? {} : await variablesIn(flags.variables, io.stdin);
   const unreadable: Imported[] = [];
@@ -90,7 +110,7 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
     ...unbuilt,
     ...unreadable,
   ];
-  if (imported.length > 0) return imported;
+  if (imported.length > 0) return { all: imported, checkouts };
   throw new CliProblem('the input has nothing to import', {
     why: ['it has no Application or ApplicationSet of Argo CD, and no Kustomization or HelmRelease of Flux'],
     hints: [

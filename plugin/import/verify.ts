@@ -19,6 +19,7 @@ import { CliProblem } from '../../client/base/problem.ts';
 import { previewRelease, type ReleasePreview } from '../../client/diff/diffRelease.ts';
 import { inContext, type Session, withSession } from '../../client/session/session.ts';
 import { withTarget } from '../../client/session/target.ts';
+import { Accounts } from './accounts.ts';
 import { differencesIn, onCluster, type Running, runningIn, withoutOthers } from './differences.ts';
 
 export type Part = Pick<Made, 'release' | 'standIns'>;
@@ -28,11 +29,13 @@ export class Verifier {
   readonly #session: Session;
   readonly #call: Invocation;
   readonly #discovery: Discovery;
+  readonly #accounts: Accounts;
 
   constructor(session: Session, call: Invocation) {
     this.#session = session;
     this.#call = call;
     this.#discovery = new Discovery(session.transport);
+    this.#accounts = new Accounts(session.client);
   }
 
   /**
@@ -47,11 +50,14 @@ export class Verifier {
           'the application is not on this cluster: select its context, or remove the Release',
         );
       const all = await pMap(parts, (part) => this.#preview(live, part), { concurrency: 1 });
-      return all.map(({ release, preview, running }) => {
+      return all.map(({ release, preview, running, ofAccount }) => {
         const others = all.map((one) => one.preview).filter((one) => one !== preview);
         const marks = running.manifests.map(({ metadata }) => metadata);
+        const differences = differencesIn(preview, release, withoutOthers(running, others));
         return [
-          ...differencesIn(preview, release, withoutOthers(running, others)),
+          // The note calls it verified.
+          ...differences.filter(({ fate }) => fate !== 'note' || ofAccount.length === 0),
+          ...ofAccount,
           ...driftExemptionIn('on the cluster', marks),
         ];
       });
@@ -69,13 +75,14 @@ export class Verifier {
   async #preview(
     live: KubeObject,
     { release, standIns = [] }: Part,
-  ): Promise<{ release: Release; preview: ReleasePreview; running: Running }> {
+  ): Promise<{ release: Release; preview: ReleasePreview; running: Running; ofAccount: Finding[] }> {
     const session = { ...this.#session, client: withStandIns(this.#session.client, release, standIns, live) };
     return await this.#withTarget(session, release, async (target) => {
       const running = await runningOf(live, release, target);
       if (running === undefined) throw new CliProblem('the other tool has not applied it yet');
       const input = { release, local: undefined, notes: [] };
-      return { release, running, preview: await previewRelease({ session, target }, input, () => undefined) };
+      const preview = await previewRelease({ session, target }, input, () => undefined);
+      return { release, running, preview, ofAccount: await this.#accounts.findingsOf(preview) };
     });
   }
 

@@ -16,7 +16,7 @@ import { unlessGone } from '../../kube/transport/errors.ts';
 import type { Invocation } from '../cli/command.ts';
 import { clustersAmong } from './checked.ts';
 import { onCluster } from './differences.ts';
-import { needsEdit } from './output.ts';
+import { needsEdit } from './findings.ts';
 import { amongReleases } from './rehearseSet.ts';
 import { unverified, Verifier } from './verify.ts';
 

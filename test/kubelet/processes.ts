@@ -11,6 +11,8 @@ interface Programs {
   bundles: string;
   /** Folders that are searched for helm and kustomize before the PATH. */
   tools: readonly string[];
+  /** Further variables for each of them. */
+  env?: Record<string, string>;
 }
 
 /**
@@ -40,6 +42,7 @@ export class Processes implements Runtime {
         HOME: folder,
         TMPDIR: folder,
         KUBECONFIG: kubeconfig,
+        ...this.#programs.env,
         ...env,
       },
     });

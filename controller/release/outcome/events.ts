@@ -14,6 +14,7 @@ import { ignoredGates } from '../../../engine/waves/waits.ts';
 import { isSameHook } from '../../../engine/hooks/hook.ts';
 import { invalidText } from '../../../engine/plan/annotations.ts';
 import type { Plan } from '../../../engine/plan/plan.ts';
+import { leftOutWarnings } from '../../../engine/render/leftOut.ts';
 import type { ReleaseRender } from '../../../engine/render/releaseRender.ts';
 import { conditionOf, DRIFTED, driftIn } from '../../../engine/status/conditions.ts';
 import type { TrackedObject } from '../../observer/trackedObject.ts';
@@ -37,6 +38,8 @@ export function announce(
   stoppedAt?: StoppedAt,
 ): void {
   announceRevision(services, release, status);
+  for (const message of leftOutWarnings(release.status?.leftOut, status.leftOut, status.source?.revision))
+    report(services, release, { type: 'Warning', reason: 'ChangeLeftOut', action: 'Reconcile', message });
   announceWaves(services, release, status, stoppedAt);
   announceRollout(services, release, release.status?.rollout, status.rollout);
   if (status.stranded?.renderRef !== status.rollout?.renderRef)

@@ -65,6 +65,19 @@ async function identities(): Promise<string> {
     .replaceAll(/ +/g, ' ');
 }
 
+/** In place of `install --grant`, since this controller was not installed. */
+async function grant(role = 'edit'): Promise<void> {
+  const account = { kind: 'ServiceAccount', name: 'deployer', namespace: releases.namespace };
+  const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: role };
+  const binding = { apiVersion: `${roleRef.apiGroup}/v1`, kind: 'RoleBinding', metadata: { name: role } };
+  await apply(
+    documents(
+      stringify({ apiVersion: 'v1', kind: account.kind, metadata: { name: account.name } }),
+      stringify({ ...binding, roleRef, subjects: [account] }),
+    ),
+  );
+}
+
 /** Runs the commands that `import` prints. */
 async function handOver(input: string, isVerified = true): Promise<void> {
   await kubectl('wait', '--for=condition=Available', 'deployments', '--all');
@@ -75,11 +88,13 @@ async function handOver(input: string, isVerified = true): Promise<void> {
     join(folder, 'releases.yaml'),
     text.replace(/^ {4}git:$/m, '$&\n      secretRef: {name: git}'),
   );
-  const [first, ...steps] = [...text.matchAll(/^# {6}(\S.*)/gm)].map(([, step = '']) => step);
-  expect(first).toMatch(/^kubectl convoy import .* --verify$/);
-  if (isVerified)
-    expect(await shell(`${input} --verify`, folder)).toContain('# note: on the cluster: verified');
-  for (const step of steps) await shell(step.includes(' diff ') ? `${step} || [ $? = 1 ]` : step, folder);
+  for (const [, step = ''] of text.matchAll(/^# {6}(\S.*)/gm)) {
+    if (step.includes(' --grant ')) await grant();
+    else if (!step.endsWith(' --verify'))
+      await shell(step.includes(' diff ') ? `${step} || [ $? = 1 ]` : step, folder);
+    else if (isVerified)
+      expect(await shell(`${input} --verify`, folder)).toContain('# note: on the cluster: verified');
+  }
   await releases.ready('Applied', 'shop');
   for (const line of before.split('\n')) expect(await identities()).toContain(line);
   expect((await kubectl('get', 'replicasets,pods', '-o', 'name')).trim().split('\n')).toHaveLength(2);
@@ -238,6 +253,11 @@ test(
   LONG_ONLY,
   async () => {
     const input = await installedByFlux();
+    const verified = async () => await shell(`${input} --verify 2>&1 || echo "exit $?"`, await testFolder());
+    expect(await verified()).toMatch(/the ServiceAccount deployer in \S+ does not exist: run .*exit 1/s);
+    await grant('view');
+    expect(await verified()).toMatch(/may not create, patch, delete deployments.apps in .*exit 1/s);
+    await grant();
     const other = input.replace(' | ', " | sed 's/user: shop/user: other/' | ");
     const said = await shell(`${other} --verify 2>&1 || echo "exit $?"`, await testFolder());
     expect(said).toMatch(/needs an edit: on the cluster: Secret login in \S+ would change: \/data\/b\n/);
@@ -323,6 +343,7 @@ test('--verify compares the Releases of a set with its Applications, source by s
   const verify = async () => (await convoy(['import', '-f', '-', '--sets', '--verify'], { stdin })).stderr;
 
   await create('shop');
+  await grant();
   expect(await verify()).toContain('2 ReleaseSets: 2 ready, 0 to edit;');
   await apply(configMapYaml('db', { a: 'c' }), '--field-manager=argocd-controller');
   expect(await verify()).toMatch(

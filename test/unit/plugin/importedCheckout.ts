@@ -15,7 +15,7 @@ beforeAll(async () => {
   process.env['PATH'] = `${programs}:${process.env['PATH'] ?? ''}`;
 });
 
-async function convoy(...args: string[]) {
+export async function convoy(...args: string[]) {
   const said = { stdout: '', stderr: '' };
   const sink = (name: keyof typeof said) => ({
     isTTY: false,
@@ -80,6 +80,7 @@ export async function imported(files: Record<string, string>, ...flags: string[]
   const awaitedBy = (name: string) => releases.get(name)?.spec.syncPolicy?.dependsOn?.map((one) => one.name);
   return {
     ...result,
+    root,
     releases,
     put,
     render,

@@ -4,7 +4,8 @@ import type { KubeObject } from '../../../../api/object.ts';
 import { validate } from '../../../../api/validation/validate.ts';
 import { importHelm, type InstalledChart } from '../../../../engine/import/helm.ts';
 import { importAll } from '../../../../engine/import/importAll.ts';
-import { importText, lossesOf } from '../../../../plugin/import/output.ts';
+import { lossesOf } from '../../../../plugin/import/findings.ts';
+import { importText } from '../../../../plugin/import/output.ts';
 
 function imported(text: string) {
   const all = parseAllDocuments(text).map((one) => ({ object: one.toJS() as KubeObject, file: '' }));

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { importAll } from '../../../../engine/import/importAll.ts';
-import { importText, needsEdit } from '../../../../plugin/import/output.ts';
+import { needsEdit } from '../../../../plugin/import/findings.ts';
+import { importText } from '../../../../plugin/import/output.ts';
 
 const CIPHER = 'ENC[AES256_GCM,data:canary,iv:a,tag:a,type:str]';
 const metadata = { name: 'a', namespace: 'a' };
@@ -70,6 +71,8 @@ test.for([
     true,
   ],
   ['a connection', chart({ db: 'Server=x;Password=canary' }), true],
+  ['a key beside no Secret', chart({ s3: { existingSecret: '', secretKey: 'canary' } }), true],
+  ['a random key beside a Secret', chart({ existingSecret: 'a', secretKey: 'canary+8Fq/2' }), true],
   ['a header', chart({ headers: { Authorization: 'Bearer canary' }, secretKeyBase: 'canary' }), true],
   [
     'a parameter below a password',
@@ -124,6 +127,13 @@ test.for([
 test.for([
   { existingSecret: 'canary' },
   { secretKeyRef: { name: 'canary', key: 'password' } },
+  { database: { existingSecret: 'db', secretKey: 'canary' } },
+  {
+    data: [
+      { secretKey: 'MAIL_TOKEN', remoteKey: 'canary' },
+      { secretKey: 'a', remoteRef: { key: 'b' } },
+    ],
+  },
   { envFrom: [{ secret: 'canary-env' }] },
   { auth: { secretKeys: { userPasswordKey: 'canary' } } },
   { password: '{{ .Values.canary }}' },

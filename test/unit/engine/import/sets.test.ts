@@ -6,7 +6,8 @@ import { importAll } from '../../../../engine/import/importAll.ts';
 import { fromGoTemplate } from '../../../../engine/import/sets/goTemplate.ts';
 import { compileValue } from '../../../../engine/sets/template.ts';
 import { objectsIn } from '../../../../plugin/import/input.ts';
-import { importText, lossesOf } from '../../../../plugin/import/output.ts';
+import { lossesOf } from '../../../../plugin/import/findings.ts';
+import { importText } from '../../../../plugin/import/output.ts';
 import { Budget } from '../../../../engine/sets/budget.ts';
 
 const secret = (name: string, env: string) => `

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../../api/cluster.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { importAll } from '../../../../engine/import/importAll.ts';
-import { lossesOf } from '../../../../plugin/import/output.ts';
+import { lossesOf } from '../../../../plugin/import/findings.ts';
 import { generate, type SetReader } from '../../../../source/sets/expandSet.ts';
 import { survey } from '../../../../source/survey/survey.ts';
 import { Repository } from '../../../sources/repository.ts';

@@ -5,7 +5,8 @@ import { importAll } from '../../../../engine/import/importAll.ts';
 import type { Imported } from '../../../../engine/import/imported.ts';
 import { isMap } from '../../../../engine/objects/value.ts';
 import { inNamespaces, objectsIn } from '../../../../plugin/import/input.ts';
-import { importText, lossesOf } from '../../../../plugin/import/output.ts';
+import { lossesOf } from '../../../../plugin/import/findings.ts';
+import { importText } from '../../../../plugin/import/output.ts';
 
 function imported(objects: readonly unknown[]): Imported[] {
   const text = objects.map((object) => JSON.stringify(object)).join('\n---\n');

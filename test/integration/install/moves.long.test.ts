@@ -1,0 +1,229 @@
+// Runs the steps of from-flux.md and from-argo-cd.md as they are printed. The other tool does not run: its objects and marks are made here.
+import { execFile } from 'node:child_process';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test } from 'vitest';
+import { stringify } from 'yaml';
+import { IMAGE_FOLDER } from '../../../tools/image/build.ts';
+import { ensurePrograms } from '../../../tools/programs/go.ts';
+import { CertificateAuthority } from '../../controlplane/certificates.ts';
+import { startControlPlane } from '../../controlplane/controlPlane.ts';
+import { WAIT_LIMIT_MS } from '../../controlplane/limits.ts';
+import { Kubelet } from '../../kubelet/kubelet.ts';
+import { Processes } from '../../kubelet/processes.ts';
+import { tarGzOf } from '../../support/archive.ts';
+import { FileServer } from '../../sources/fileServer.ts';
+import { GitServer } from '../../sources/gitServer.ts';
+import { Repository } from '../../sources/repository.ts';
+import { testFolder } from '../../sources/standIn.ts';
+import { readPage } from '../../support/pages.ts';
+import { useConvoy } from '../plugin/plugin.ts';
+
+const OPTIONS = { timeout: 8 * WAIT_LIMIT_MS };
+const SELDOM = { interval: 1_000 };
+const TOKEN = 'token-of-the-repository';
+const TEMPLATE = `{apiVersion: v1, kind: ConfigMap, metadata: {name: shop}, data: {version: "{{ .Values.tag | default .Chart.Version }}"}}`;
+const chartYaml = (version: string) => `{apiVersion: v2, name: shop, version: ${version}}`;
+const yaml = (...objects: object[]) => objects.map((one) => `---\n${stringify(one)}`).join('');
+const objectOf = (apiVersion: string, kind: string, at: string, rest: object) => {
+  const [namespace, name] = at.split('/');
+  return { apiVersion, kind, metadata: { name, namespace }, ...rest };
+};
+
+function definitionOf({ apiVersion, kind }: { apiVersion: string; kind: string }) {
+  const [group = '', name] = apiVersion.split('/');
+  const plural = `${kind.toLowerCase().replace(/y$/, 'ie')}s`;
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+  const versions = [{ name, served: true, storage: true, schema }];
+  return {
+    ...{
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: `${plural}.${group}` },
+    },
+    spec: { group, scope: 'Namespaced', names: { kind, plural }, versions },
+  };
+}
+
+/** A cluster with Convoy, and a clone of a private repository. */
+async function setting(namespaces: string[]) {
+  const [folder, origin] = [await testFolder(), await Repository.create('--initial-branch=main')];
+  await origin.commit({ 'README.md': 'platform' });
+  await origin.git('config', 'receive.denyCurrentBranch', 'updateInstead');
+  const ca = await CertificateAuthority.create(folder);
+  const server = await GitServer.start(origin.root, { ca, login: `git:${TOKEN}` });
+  const url = `${server.url}/${origin.name}/.git`;
+  const trust = { NODE_EXTRA_CA_CERTS: join(folder, 'ca.crt') };
+  const tools = await ensurePrograms('render', (line) => console.log(line));
+  const plane = await startControlPlane({ podsOf: 'convoy-system' });
+  const kubelet = await Kubelet.start(
+    plane,
+    new Processes(plane, { bundles: IMAGE_FOLDER, tools: [tools], env: trust }),
+  );
+  onTestFinished(async () => {
+    await kubelet.stop();
+    await plane.stop();
+  });
+  const env = useConvoy(plane).environment();
+  const clone = join(folder, 'platform');
+  const shell = async (command: string, cwd = clone) => {
+    const options = { cwd, env: { ...env, ...trust, PATH: `${plane.binDir}:${tools}:${env['PATH'] ?? ''}` } };
+    const failed = (error: { stdout: string }) =>
+      Promise.reject(new Error(`${String(error)}\n${error.stdout}`));
+    return (await promisify(execFile)('bash', ['-eo', 'pipefail', '-c', command], options).catch(failed))
+      .stdout;
+  };
+  await shell('kubectl convoy install --grant none --controller-arg=--allow-loopback-sources', folder);
+  for (const name of namespaces) await plane.kubectl('create', 'namespace', name);
+  const apply = async (objects: object[], flags = '') => {
+    await writeFile(join(folder, 'objects.yaml'), yaml(...objects));
+    await shell(`kubectl apply -f objects.yaml ${flags}`, folder);
+  };
+  const define = async (objects: { apiVersion: string; kind: string }[]) => {
+    await apply(objects.map(definitionOf));
+    await plane.kubectl('wait', '--for=condition=Established', 'crd', '--all');
+  };
+  const checkOut = async (files: Record<string, string>) => {
+    await origin.commit(files);
+    await shell(`git clone -q ${origin.folder} platform`, folder);
+    await shell(`git remote set-url origin ${url}; git remote set-url --push origin ${origin.folder}`);
+    await shell('git config user.name test; git config user.email test@example.com');
+  };
+  return { url, clone, shell, apply, define, checkOut };
+}
+
+type Setting = Awaited<ReturnType<typeof setting>>;
+
+/** @param raise changes the version in the file of the Release `shop` */
+async function move({ shell, clone }: Setting, page: string, raise: string) {
+  const text = readPage(`docs/guides/${page}`);
+  const commands = [...text.matchAll(/^ {3}```sh\n(.*?)\n {3}```/gms)].flatMap(([, block = '']) =>
+    block.split('\n').map((line) => line.trim()),
+  );
+  const uids = () => shell(`kubectl -n shop get configmaps -o 'jsonpath={.items[*].metadata.uid}'`);
+  const version = () => shell(`kubectl -n shop get configmap shop -o 'jsonpath={.data.version}'`);
+  const before = await uids();
+  for (const command of commands) {
+    if (command.startsWith('git rm')) {
+      expect(await version()).toBe('1.0.0');
+      await shell(`sed -i '${raise}' convoy/production/shop/shop.yaml; git commit -qam raise; git push -q`);
+      await shell('kubectl convoy release sync import-convoy-production -n convoy-system --wait');
+      await expect.poll(version, SELDOM).toBe('1.1.0');
+    }
+    await shell(command.includes(' diff ') ? `${command} || [ $? = 1 ]` : command);
+  }
+  expect(await uids()).toBe(before);
+  const printed = [...(await readFile(join(clone, 'handover.txt'), 'utf8')).matchAll(/^# {6}(\S.*)/gm)];
+  const shown = commands.map((one) => one.replace(/ > \S+$/, ''));
+  expect(shown).toEqual(expect.arrayContaining(printed.map(([, step]) => step)));
+  expect(await shell('git log -p')).not.toMatch(new RegExp(`${TOKEN}|${btoa(TOKEN)}`));
+}
+
+test('A repository of Flux moves by the steps of its guide', OPTIONS, async () => {
+  const given = await setting(['flux-system', 'shop']);
+  const { shell, apply } = given;
+  const charts = await FileServer.start();
+  const shop = ['1.0.0', '1.1.0'].map((version) => {
+    const files = { 'shop/Chart.yaml': chartYaml(version), 'shop/templates/all.yaml': TEMPLATE };
+    charts.files.set(
+      `/${version}.tgz`,
+      tarGzOf(Object.entries(files).map(([path, content]) => ({ path, content }))),
+    );
+    return { name: 'shop', version, urls: [`${version}.tgz`] };
+  });
+  charts.files.set('/index.yaml', stringify({ entries: { shop } }));
+  const flux = (group: string, kind: string, at: string, spec: object) =>
+    objectOf(`${group}.toolkit.fluxcd.io/v1`, kind, at, { spec: { interval: '10m', ...spec } });
+  const kustomization = (name: string, path: string) =>
+    flux('kustomize', 'Kustomization', `flux-system/${name}`, {
+      path,
+      prune: true,
+      sourceRef: { kind: 'GitRepository', name: 'flux-system' },
+    });
+  const source = flux('source', 'GitRepository', 'flux-system/flux-system', {
+    url: given.url,
+    ref: { branch: 'main' },
+    secretRef: { name: 'flux-system' },
+  });
+  const [top, apps] = [
+    kustomization('flux-system', './clusters/production'),
+    kustomization('apps', './apps'),
+  ];
+  const repository = flux('source', 'HelmRepository', 'shop/shop', { url: charts.url });
+  const chart = {
+    spec: { chart: 'shop', version: '1.0.0', sourceRef: { kind: 'HelmRepository', name: 'shop' } },
+  };
+  const release = flux('helm', 'HelmRelease', 'shop/shop', { chart });
+  const settings = objectOf('v1', 'ConfigMap', 'shop/settings', { data: { a: 'b' } });
+  await given.checkOut({
+    'clusters/production/flux-system.yaml': yaml(source, top),
+    'clusters/production/apps.yaml': yaml(apps),
+    'apps/settings.yaml': yaml(settings),
+    'apps/shop.yaml': yaml(repository, release),
+  });
+  await given.define([source, top, repository, release]);
+  const having = (one: object, ...ids: string[]) => ({
+    ...one,
+    status: { inventory: { entries: ids.map((id) => ({ id })) } },
+  });
+  const login = objectOf('v1', 'Secret', 'flux-system/flux-system', {
+    stringData: { username: 'git', password: TOKEN },
+  });
+  await apply(
+    [
+      login,
+      source,
+      repository,
+      release,
+      settings,
+      having(apps, 'shop_settings__ConfigMap'),
+      having(top, 'flux-system_apps_kustomize.toolkit.fluxcd.io_Kustomization'),
+    ],
+    '--server-side --field-manager=kustomize-controller',
+  );
+  await shell(`helm install shop ${charts.url}/1.0.0.tgz -n shop`);
+
+  await move(given, 'from-flux.md', 's/version: 1.0.0/version: 1.1.0/');
+  const names = () => shell(`kubectl get releases -A -o 'jsonpath={.items[*].metadata.name}'`);
+  await expect.poll(names, SELDOM).toBe('import-convoy-production apps shop');
+  await shell('kubectl convoy release sync apps -n flux-system --wait');
+  const warnings = () =>
+    shell('kubectl -n flux-system get events --field-selector reason=ChangeLeftOut,involvedObject.name=apps');
+  const commit = (await shell('git rev-parse HEAD')).trim();
+  await expect.poll(warnings, SELDOM).toMatch(new RegExp(`${commit} removes HelmRelease shop in shop`));
+});
+
+test('A repository of Argo CD moves by the steps of its guide', OPTIONS, async () => {
+  const given = await setting(['argocd', 'shop']);
+  const application = objectOf('argoproj.io/v1alpha1', 'Application', 'argocd/shop', {
+    spec: {
+      project: 'default',
+      source: { repoURL: given.url, path: 'apps/shop', helm: { valuesObject: { tag: '1.0.0' } } },
+      destination: { server: 'https://kubernetes.default.svc', namespace: 'shop' },
+      syncPolicy: { automated: { prune: true, selfHeal: true } },
+    },
+  });
+  await given.checkOut({
+    'argocd/shop.yaml': yaml(application),
+    'apps/shop/Chart.yaml': chartYaml('0.1.0'),
+    'apps/shop/templates/all.yaml': TEMPLATE,
+  });
+  const project = objectOf('argoproj.io/v1alpha1', 'AppProject', 'argocd/default', { spec: {} });
+  await given.define([application, project]);
+  const labels = { 'argocd.argoproj.io/secret-type': 'repository' };
+  const login = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'platform', namespace: 'argocd', labels },
+  };
+  await given.apply([
+    project,
+    { ...login, stringData: { url: given.url, username: 'git', password: TOKEN } },
+    { ...application, status: { resources: [{ kind: 'ConfigMap', namespace: 'shop', name: 'shop' }] } },
+  ]);
+  await given.shell(
+    'helm template shop apps/shop --set tag=1.0.0 | kubectl -n shop apply --field-manager=argocd-controller -f -',
+  );
+  await move(given, 'from-argo-cd.md', 's/tag: 1.0.0/tag: 1.1.0/');
+});
