@@ -59,7 +59,12 @@ export function afterEdits(tracking: Tracking, given: Change, own: readonly Rele
     return stoppedFor(change, rest, `${deed} ${listOf(repaired)} ${PROVES_NOTHING} ${listOf(rest)}`);
   }
   if (culprits.length === 0 && isNewVersion(tracking, change, pending)) {
-    const rest = pending.filter((one) => !isChanged(one) && !edits.added.has(nameOf(one)));
+    // If only later waves were stopped, the change that waits in the first one may be what proves the new version.
+    const stopped = new Set(namesIn({ wanted: held }));
+    const ahead = canaryAheadOf(scene, { canary: [] }, { repaired: pending.filter(isChanged), pending });
+    const goes = (one: Release): boolean =>
+      isChanged(one) || edits.added.has(nameOf(one)) || (ahead.has(one) && !stopped.has(nameOf(one)));
+    const rest = pending.filter((one) => !goes(one));
     return stoppedFor(change, rest, `its new version does not change ${listOf(rest)}`);
   }
   if (pending.length === 0 && !sparesOrphan(scene, change)) return undefined;
@@ -113,7 +118,7 @@ export function isUnrepaired({ scene, edits }: Tracking, { failed = [] }: Change
 /** A fix in a later wave does not pass the canary by. */
 function canaryAheadOf(
   scene: Scene,
-  { canary }: Change,
+  { canary }: Pick<Change, 'canary'>,
   { repaired, pending }: Record<'repaired' | 'pending', readonly Release[]>,
 ): Set<Release> {
   const before = new Set(canary ?? repaired.map((one) => accountFor(scene, one)));
