@@ -11,9 +11,11 @@ import { SECRETS, SERVICE_ACCOUNTS } from '../../kube/resource.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { findRecords } from '../install/record.ts';
 import { type Need, Rights } from '../local/rights.ts';
-import { onCluster } from './differences.ts';
 
 const VERBS = ['get', 'create', 'patch', 'delete'];
+
+export const ACCOUNT = 'its account';
+const lack = (why: string): Finding => ({ field: ACCOUNT, fate: 'edit', why });
 
 export class Accounts {
   readonly #home: KubeClient;
@@ -41,7 +43,7 @@ export class Accounts {
         const live = await findLive(target.client, SERVICE_ACCOUNTS, { namespace, name });
         return live && new Rights(target.client.as({ user }));
       });
-      if (rights === undefined) return [onCluster('edit', `${account} does not exist: ${advice}`)];
+      if (rights === undefined) return [lack(`${account} does not exist: ${advice}`)];
       const { resources } = await target.discovery.all();
       const needs = distinct(render.objects).flatMap((object): Need[] => {
         const key = keyOf(object);
@@ -55,12 +57,10 @@ export class Accounts {
       );
       return lacking.length === 0
         ? []
-        : [onCluster('edit', `${account} may not ${firstLines(lacking, 3).join('; ')}: ${advice}`)];
+        : [lack(`${account} may not ${firstLines(lacking, 3).join('; ')}: ${advice}`)];
     } catch (error) {
       if (!isForbidden(error)) throw error;
-      return [
-        onCluster('edit', `${account} cannot be checked: you need the rights to get and to impersonate it`),
-      ];
+      return [lack(`${account} cannot be checked: you need the rights to get and to impersonate it`)];
     }
   }
 }

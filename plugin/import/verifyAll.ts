@@ -14,6 +14,7 @@ import { isMadeBy } from '../../engine/import/importAll.ts';
 import type { Imported, Made } from '../../engine/import/imported.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import type { Invocation } from '../cli/command.ts';
+import { ACCOUNT } from './accounts.ts';
 import { clustersAmong } from './checked.ts';
 import { onCluster } from './differences.ts';
 import { needsEdit } from './findings.ts';
@@ -51,13 +52,19 @@ export async function verifyAll(all: readonly Imported[], call: Invocation): Pro
           findings: [...one.findings.filter(({ fate }) => fate !== 'unchecked'), ...(found[index] ?? [])],
         };
         const { name, namespace = '' } = (one.release ?? one.made ?? application).metadata;
-        io.stderr.write(`${namespace}/${name}: ${needsEdit(result) ? 'not equal' : 'equal'}\n`);
+        io.stderr.write(`${namespace}/${name}: ${verdictOn(result)}\n`);
         results.set(one, result);
       }
     };
     await pMap(due, verify, { concurrency: AT_ONCE });
   });
   return all.map((one) => results.get(one) ?? one);
+}
+
+function verdictOn({ findings }: Imported): string {
+  const edits = findings.filter(({ fate }) => fate === 'edit');
+  if (edits.length === 0) return 'equal';
+  return edits.every(({ field }) => field === ACCOUNT) ? 'equal, but its account is not ready' : 'not equal';
 }
 
 /** Each Release has to equal the Application of its name, and no Application may be left over. @returns the findings of each set */

@@ -25,7 +25,7 @@ export interface Folder {
 /** A use of a Git repository by an imported Release or set. */
 export interface Reader {
   one: Imported;
-  /** Undefined if Flux fetches it. */
+  /** Undefined if it is fetched in another way, such as an artifact that is made of the checkout. */
   git: Source['git'];
   /** Where its checkout is. */
   root: string;
@@ -51,9 +51,10 @@ export function below(folder: string, path: string): string | undefined {
 
 export function readersAmong(all: readonly Imported[], checkouts: Checkouts): Reader[] {
   return all.flatMap((one) =>
-    usesOf(one).flatMap(({ source: { git, flux } = {}, ...use }) => {
+    usesOf(one).flatMap(({ source: { git, chart } = {}, ...use }) => {
       const [start = ''] = (use.content?.path ?? use.generator?.include[0] ?? '').split(/[^/]*(?:[*?[{]|<<)/);
-      const root = (git ?? flux) && checkouts.rootOf(one.from, pathOf(start) ?? '.', git?.url);
+      const root =
+        chart === undefined ? checkouts.rootOf(one.from, pathOf(start) ?? '.', git?.url) : undefined;
       return root === undefined ? [] : { one, git, root: real(root), ...use };
     }),
   );

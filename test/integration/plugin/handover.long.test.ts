@@ -256,7 +256,7 @@ test(
     const verified = async () => await shell(`${input} --verify 2>&1 || echo "exit $?"`, await testFolder());
     expect(await verified()).toMatch(/the ServiceAccount deployer in \S+ does not exist: run .*exit 1/s);
     await grant('view');
-    expect(await verified()).toMatch(/may not create, patch, delete deployments.apps in .*exit 1/s);
+    expect(await verified()).toMatch(/may not .*create, patch, delete deployments.apps in .*exit 1/s);
     await grant();
     const other = input.replace(' | ', " | sed 's/user: shop/user: other/' | ");
     const said = await shell(`${other} --verify 2>&1 || echo "exit $?"`, await testFolder());
