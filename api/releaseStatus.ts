@@ -491,12 +491,14 @@ export const releaseStatus = object('Observed state of the Release; written only
       maxLength: 1024,
     }),
   ),
-  leftOut: optional(
-    stringMap('A digest of each object that `spec.content.leaveOut` removes, to warn if it changes.', {
+  // Atomic, since server-side apply turns a map into null when it removes its last key.
+  leftOut: optional({
+    ...stringMap('A digest of each object that `spec.content.leaveOut` removes, to warn if it changes.', {
       maxProperties: MAX_LEFT_OUT,
       maxLength: 8,
     }),
-  ),
+    'x-kubernetes-map-type': 'atomic',
+  }),
   chart: optional(chart),
   target: optional(
     object('Only with a chart, hooks or Jobs: by what Convoy recognizes a target that was rebuilt.', {

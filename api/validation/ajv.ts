@@ -56,7 +56,12 @@ export function compile(kind: ConvoyKind, only?: readonly unknown[]): ValidateFu
   ajv.addFormat('date-time', (text) => RFC3339.test(text) && !Number.isNaN(Date.parse(text)));
   // Accepts every value: the schema has `minimum` and `maximum` next to the format.
   for (const format of ['int32', 'int64']) ajv.addFormat(format, true);
-  ajv.addVocabulary([...Object.values(OWN_KEYWORDS), PRESERVE, 'x-kubernetes-list-type']);
+  ajv.addVocabulary([
+    ...Object.values(OWN_KEYWORDS),
+    PRESERVE,
+    'x-kubernetes-list-type',
+    'x-kubernetes-map-type',
+  ]);
   ajv.addKeyword({ keyword: RULES_KEYWORD, type: ['object', 'array', 'string'], validate: checkRules });
   ajv.addKeyword({ keyword: KEYS_KEYWORD, type: 'array', validate: checkKeys });
   const whole = kindSchema(KINDS[kind]);

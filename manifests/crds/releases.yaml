@@ -2830,6 +2830,7 @@ spec:
                   additionalProperties:
                     type: string
                     maxLength: 8
+                  x-kubernetes-map-type: atomic
                 chart:
                   type: object
                   required:

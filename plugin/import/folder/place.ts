@@ -73,7 +73,7 @@ function usesOf({
       const paths = files ?? folders;
       return paths === undefined
         ? []
-        : { source: paths.source as Source, generator: { ...paths, isOfFiles: files !== undefined } };
+        : { source: paths.source, generator: { ...paths, isOfFiles: files !== undefined } };
     }),
     { source, content },
   ];

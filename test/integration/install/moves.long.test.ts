@@ -69,8 +69,8 @@ async function setting(namespaces: string[]) {
   const clone = join(folder, 'platform');
   const shell = async (command: string, cwd = clone) => {
     const options = { cwd, env: { ...env, ...trust, PATH: `${plane.binDir}:${tools}:${env['PATH'] ?? ''}` } };
-    const failed = (error: { stdout: string }) =>
-      Promise.reject(new Error(`${String(error)}\n${error.stdout}`));
+    const failed = (error: Error & { stdout: string }) =>
+      Promise.reject(new Error(`${error.message}\n${error.stdout}`));
     return (await promisify(execFile)('bash', ['-eo', 'pipefail', '-c', command], options).catch(failed))
       .stdout;
   };
