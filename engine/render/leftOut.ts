@@ -37,11 +37,7 @@ export function leftOutWarnings(
           `${where} ${verb} ${firstLines(names, 5).join(', ')}, which spec.content.leaveOut leaves out, so this has no effect – ${advice}`,
         ];
   return [
-    ...say(
-      changed,
-      'changes',
-      'make the change in the Release that takes its place, or run kubectl convoy import --write again',
-    ),
+    ...say(changed, 'changes', 'make the change in the Release that takes its place, or import it again'),
     ...say(gone, 'removes', 'if its application is to go too, delete the Release that has taken its place'),
   ];
 }

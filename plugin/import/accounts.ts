@@ -33,9 +33,9 @@ export class Accounts {
     if (name === undefined) return [];
     const account = `the ServiceAccount ${name} in ${namespace}`;
     const advice = !target.isHome
-      ? 'see kubectl convoy cluster add --help'
+      ? 'see docs/guides/clusters.md'
       : name === DEFAULTS.serviceAccountName
-        ? `run kubectl convoy install --grant cluster-admin --team ${namespace}, or with --grant edit`
+        ? `grant it edit or cluster-admin: kubectl convoy install --grant cluster-admin --team ${namespace}`
         : 'see docs/operation/tenancy.md';
     const user = `system:serviceaccount:${namespace}:${name}`;
     try {

@@ -19,7 +19,7 @@ import { rootOf } from './root.ts';
 
 const ROOT_FILE = 'root.yaml';
 const ROOT_TITLE =
-  'Applies the files of this folder. If you remove one, its Release or set stays until: kubectl convoy release prune';
+  'Applies the files of this folder. If you remove one, its Release or set stays until you confirm that with release prune.';
 
 interface Compared {
   path: string;

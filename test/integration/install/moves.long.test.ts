@@ -1,4 +1,4 @@
-// Runs the steps of from-flux.md and from-argo-cd.md as they are printed. The other tool does not run: its objects and marks are made here.
+// Runs the steps of the guides for Flux and Argo CD as they are printed. The other tool does not run: its objects and marks are made here.
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -254,7 +254,7 @@ test(
   async () => {
     const input = await installedByFlux();
     const verified = async () => await shell(`${input} --verify 2>&1 || echo "exit $?"`, await testFolder());
-    expect(await verified()).toMatch(/the ServiceAccount deployer in \S+ does not exist: run .*exit 1/s);
+    expect(await verified()).toMatch(/the ServiceAccount deployer in \S+ does not exist: grant .*exit 1/s);
     await grant('view');
     expect(await verified()).toMatch(/may not .*create, patch, delete deployments.apps in .*exit 1/s);
     await grant();
