@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/object.ts';
 import { canonicalJson } from '../../../engine/objects/canonical.ts';
 
 /** `input` is the digest of the imported object, and `file` that of the text below this line. */
-const MARK = /^\uFEFF?# kubectl convoy import: input=([\da-f]{12}) file=([\da-f]{12})\r?\n/m;
+const MARK = /^\uFEFF?# Written by import: input=([\da-f]{12}) file=([\da-f]{12})\r?\n/m;
 
 export interface WantedFile {
   object: KubeObject;
@@ -28,7 +28,7 @@ const digestOf = (text: string): string => hash('sha256', text).slice(0, 12);
 const bodyOf = (text: string): string => text.replace(MARK, '').replaceAll('\r\n', '\n');
 
 export function markOf({ object, text }: WantedFile): string {
-  return `# kubectl convoy import: input=${digestOf(canonicalJson(object))} file=${digestOf(text)}`;
+  return `# Written by import: input=${digestOf(canonicalJson(object))} file=${digestOf(text)}`;
 }
 
 export function isMarked(text: string): boolean {

@@ -63,7 +63,7 @@ test('An edited file stays, and is out of date only while it lacks a change of i
   edit('tag: v1', 'tag: mine');
   expect(await check()).toBe(0);
   await put(web('v2'));
-  const [mark = ''] = /# kubectl convoy import: .*/.exec((await again('--prune')).stderr) ?? [];
+  const [mark = ''] = /# Written by import: .*/.exec((await again('--prune')).stderr) ?? [];
   expect([await check(), read()]).toEqual([1, expect.stringContaining('tag: mine')]);
   edit(read().split('\n')[0] ?? '', mark);
   await again();
