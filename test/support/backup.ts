@@ -35,8 +35,9 @@ const FIRST = [
   ],
   ...['limitranges', 'priorityclasses', 'services'],
 ];
-/** Velero leaves out nodes and events. The others belong to the simulated nodes and their addresses. */
-const LEFT_OUT = /^(?:nodes|events|pods|replicasets|endpoints|endpointslices|ipaddresses|apiservices)$/;
+/** Velero leaves out nodes and events. The others belong to the simulated nodes, their addresses and the API server. */
+const LEFT_OUT =
+  /^(?:nodes|events|pods|replicasets|endpoints|endpointslices|ipaddresses|apiservices|clustertrustbundles)$/;
 
 function isRestorable(object: KubeObject): boolean {
   const { namespace = '', labels = {} } = object.metadata;

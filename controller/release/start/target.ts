@@ -95,8 +95,11 @@ async function verdictOn(run: ReleaseRun, { target, live, inventory }: Replaceme
           .load(services.target, release, renderRef)
           .catch(unless((error) => error instanceof RenderUnreadable));
   run.redaction.hide(rendered?.secrets ?? []);
-  const plan = rendered && withEditedSecrets(planRender(rendered, release), release);
   const hasCheckpoint = status.arrival?.state === 'Checkpoint';
+  const written = rendered && planRender(rendered, release);
+  // Only a version that a rollback has applied lacks the rotations. Any other one would overwrite a restored password.
+  const isRolledBack = hasCheckpoint && status.rollout?.state === 'RolledBack';
+  const plan = written && isRolledBack ? withEditedSecrets(written, release) : written;
   const isRestored = hasCheckpoint || (live !== undefined && isRestoredByVelero(live));
   const found = await partsOn(run, plan ? objectsIn(plan) : inventory.entries().map(outlineOf), {
     arrival: isRestored ? 'Restored' : 'Empty',

@@ -10,9 +10,12 @@ useController(cluster);
 
 /** A story mostly waits for its namespace to go, and for a restored status. */
 const AT_ONCE = 10;
-/** A target is restored from an older backup, with each object that the controller watches. */
-const RARE = 398_985_444;
-const seeds = [RARE, ...Array.from({ length: repeats({ short: 1, long: 119 }) }, (_, index) => SEED + index)];
+/** A target is restored from an older backup, with each object that the controller watches, and after a rotation. */
+const RARE = [398_985_444, 197_331_853];
+const seeds = [
+  ...RARE,
+  ...Array.from({ length: repeats({ short: 1, long: 118 }) }, (_, index) => SEED + index),
+];
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
 
 test.each(groups)('After a loss, the hooks fit the data, from the seed %i on', async (...group) => {
