@@ -210,7 +210,7 @@ test(
           ...own.replace(' clusters/', ` ${repository.folder}/clusters/`).split(' ').slice(1),
         );
     }
-    await second.receive(await repository.commit({ 'README.md': 'rebuilt' }));
+    await second.receive(await repository.commit({ 'clusters/prod/new.yaml': configMap('new') }));
     await new Releases(second.plane, () => 'shop').ready('Pinned', 'shop');
     expect(await second.get('secret/db', '.data.password', 'shop')).toBe(password);
     expect(await second.get('jobs', '.items[*].metadata.name', 'shop')).toBe('');
