@@ -10,6 +10,7 @@ import { byNeed, fleetRow, keyOf, needsInventory, releaseRow, standingNow } from
 import { setsOf } from './sets.ts';
 import type { Stream, View } from './tab.ts';
 import type { Watched } from './watched.ts';
+import { isCausedBy } from '../../engine/summary/reasons.ts';
 
 /** Rows of each state that are sent at first, and with each request for more. */
 const SHOWN = 50;
@@ -76,8 +77,7 @@ function firstOfEach(releases: readonly Release[], limit: number): Release[] {
 /** The Release that each waiting one waits for, by keys of rows. */
 function heldBy(releases: readonly Release[], now: Date): Map<string, string> {
   const holders = new Map<string, string>();
-  const waits = ({ reason }: { reason?: string }): boolean =>
-    reason === 'WaitingForClusterWave' || reason === 'ClusterWaveFailed';
+  const waits = ({ reason }: { reason?: string }): boolean => isCausedBy(reason, 'LowerWave');
   const clusters = new Set(releases.filter((release) => waits(standingNow(release))).map(clusterOf));
   if (clusters.size === 0) return holders;
   const byCluster = Map.groupBy(releases, clusterOf);

@@ -17,6 +17,7 @@ import type { Row } from './protocol.ts';
 import { sourceText } from '../../source/read/kinds.ts';
 import { hasOwnRevisions } from '../../engine/source/place.ts';
 import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
+import { isCausedBy } from '../../engine/summary/reasons.ts';
 
 const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */
@@ -72,17 +73,6 @@ export function shortRevision(revision = ''): string {
   return printable(shortDigest(revision).replace('sha256:', ''));
 }
 
-/** Only for these reasons is an object that is not healthy the cause. */
-const ABOUT_HEALTH: ReadonlySet<string | undefined> = new Set([
-  'WaitingForWaveHealth',
-  'WaitingForStage',
-  'WaveFailed',
-  'RolloutFailed',
-  'Progressing',
-  'Degraded',
-  'AssessmentUnknown',
-]);
-
 /** Why the last version was rolled back. Its pods are gone, so only the status still knows. */
 export function rollbackCauses(release: Release): string[] {
   const { state, message = '' } = release.status?.rollout ?? {};
@@ -106,7 +96,7 @@ function causeOf(
     const drift = driftIn(release.status?.conditions);
     return drift === undefined ? {} : { cause: printable(drift) };
   }
-  if (first !== undefined && ABOUT_HEALTH.has(reason)) {
+  if (first !== undefined && isCausedBy(reason, 'Stage', 'Gate', 'Health', 'Assessment')) {
     const { key, health } = first;
     const what =
       health?.message === undefined || health.message === ''

@@ -4,6 +4,7 @@ import type { Release, RolloutStatus } from '../../api/release.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { shortDigest } from '../text/text.ts';
 import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
+import { awaitsHealth } from '../../engine/summary/reasons.ts';
 
 /** Times are in milliseconds since the epoch. */
 export interface TimeLimit {
@@ -13,23 +14,15 @@ export interface TimeLimit {
   outcome: string;
 }
 
-/** With these reasons, the version is on the cluster and not healthy, so its deadline counts. */
-const TIMED: ReadonlySet<string> = new Set([
-  'Progressing',
-  'Degraded',
-  'WaitingForWaveHealth',
-  'WaitingForStage',
-  'RolloutFailed',
-]);
-
 /**
  * The deadline of the rollout, if something happens then.
  * @param goesBack whether a rollout that a wave has failed is still rolled back
  */
 export function rolloutDeadline(release: Release, goesBack = false): TimeLimit | undefined {
   const { rollout } = release.status ?? {};
-  if (rollout === undefined || release.spec.pin !== undefined || !TIMED.has(readinessOf(release).reason))
-    return undefined;
+  const { reason } = readinessOf(release);
+  const isTimed = awaitsHealth(reason) || reason === 'RolloutFailed';
+  if (rollout === undefined || release.spec.pin !== undefined || !isTimed) return undefined;
   const until = deadlineOf(release, rollout);
   const isOpen = rollout.state === 'Progressing' || (rollout.state === 'Failed' && goesBack);
   if (until === undefined || !isOpen) return undefined;

@@ -1,17 +1,11 @@
 import type { Cluster } from '../../api/cluster.ts';
-import {
-  APPLIED_REASONS,
-  type ConditionStatus,
-  type ConditionType,
-  HEALTHY_REASONS,
-  READY_REASONS,
-  type ReadyReason,
-} from '../../api/conditions.ts';
+import type { ConditionType, ReadyReason } from '../../api/conditions.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { detailsIn, isOver, type Standing, standingOf } from '../../engine/summary/standing.ts';
 import { sentence } from '../../api/text.ts';
 import type { Tone } from '../text/text.ts';
 import { hasNoController } from './liveness.ts';
+import { meaningOf } from '../../engine/summary/reasons.ts';
 
 /** Whether a Release is ready: its Ready condition, or Unknown if the status is missing or outdated. */
 export interface Readiness {
@@ -37,40 +31,6 @@ export const READY_TONES: Readonly<Record<Readiness['status'], Tone>> = {
   Unknown: 'warn',
 };
 
-/** Reasons for which False does not mean an error: the Release is still in progress, or a user wants this state. */
-const NOT_AN_ERROR: ReadonlySet<string> = new Set([
-  'Progressing',
-  'Suspended',
-  'Deleting',
-  'Retrying',
-  'WaitingForClusterWave',
-  'WaitingForDependency',
-  'WaitingForHook',
-  'WaitingForStage',
-  'WaitingForSync',
-  'WaitingForWaveHealth',
-]);
-
-/** Reasons that often resolve without any action. */
-const MAY_RECOVER: ReadonlySet<string> = new Set(['Degraded', 'AssessmentUnknown']);
-
-/**
- * Whether a reason of the Ready condition means that the current attempt has failed or was rolled back. A Degraded object does
- * not count, because it may still become healthy.
- */
-export function isFailure(reason: string): boolean {
-  if (reason === 'RolledBack' || reason === 'Deleting') return true;
-  if (NOT_AN_ERROR.has(reason) || MAY_RECOVER.has(reason)) return false;
-  return REASON_STATUS[reason] === 'False';
-}
-
-const REASON_STATUS: Readonly<Record<string, ConditionStatus>> = Object.fromEntries(
-  Object.entries({ ...APPLIED_REASONS, ...HEALTHY_REASONS, ...READY_REASONS }).map(([reason, { status }]) => [
-    reason,
-    status,
-  ]),
-);
-
 /** The reason that determines the remedy. After a failed rollout it is RolloutFailed, even if Ready still says Progressing. */
 export function reasonOf(release: Release): string {
   const { reason } = readinessOf(release);
@@ -79,7 +39,8 @@ export function reasonOf(release: Release): string {
 
 /** The color of a condition. Waiting is not shown as an error. */
 export function toneOf({ status, reason }: Pick<Condition, 'status' | 'reason'>): Tone {
-  return status === 'False' && NOT_AN_ERROR.has(reason) ? 'warn' : READY_TONES[status];
+  const isExpected = ['Waiting', 'Updating', 'Suspended'].includes(meaningOf(reason).state);
+  return status === 'False' && isExpected ? 'warn' : READY_TONES[status];
 }
 
 /**

@@ -11,6 +11,7 @@ import {
 } from '../../engine/waves/gate.ts';
 import { ofRecord, waveHealth, waveProgress } from '../../engine/waves/health.ts';
 import { releaseCondition, readinessOf } from './readiness.ts';
+import { isCausedBy } from '../../engine/summary/reasons.ts';
 
 /** The progress of a wave. Times are in milliseconds since the epoch. */
 export type WaveStanding =
@@ -206,16 +207,8 @@ function appliedWave(
   };
 }
 
-/** Reasons that the gate or the health of the objects already explains. */
-const NO_STOP: ReadonlySet<string> = new Set([
-  'WaitingForWaveHealth',
-  'WaveFailed',
-  'RolloutFailed',
-  'Progressing',
-  'Degraded',
-]);
-
+/** The reason of Ready, unless the gate or the health of the objects already explains it. */
 function stopOf(release: Release): string | undefined {
   const { status, reason } = readinessOf(release);
-  return status === 'False' && !NO_STOP.has(reason) ? reason : undefined;
+  return status === 'False' && !isCausedBy(reason, 'Gate', 'Health') ? reason : undefined;
 }

@@ -17,6 +17,7 @@ import {
   type WaveState,
   waveStates,
 } from '../state/waveStates.ts';
+import { isCausedBy } from '../../engine/summary/reasons.ts';
 
 /** Whether the object does not exist on the cluster: `kubectl describe` would fail, and the status says why it is missing. */
 export function isMissing({ health }: WhyObject): boolean {
@@ -89,15 +90,12 @@ export interface WhyReport {
   objects: readonly WhyObject[];
 }
 
-/** Reasons that are caused by a gate. */
-const CAUSED_BY_GATE: ReadonlySet<string> = new Set(['WaitingForWaveHealth', 'WaveFailed', 'RolloutFailed']);
-
 /** Finds the gate that blocks a Release and the objects that keep it closed, or else all objects that are not healthy. */
 export function whyReport(release: Release, inventory: InventoryView, now: Date): WhyReport {
   const entries = 'unreadable' in inventory ? [] : inventory;
   const readiness = readinessOf(release);
   const waves = waveStates(release, entries, now);
-  const gate = CAUSED_BY_GATE.has(readiness.reason) ? gateOf(release, waves) : undefined;
+  const gate = isCausedBy(readiness.reason, 'Gate') ? gateOf(release, waves) : undefined;
   const isWell = readiness.status === 'True' || release.spec.healthAssessment === undefined;
   const unhealthy = gate === undefined ? unhealthyOf(release, entries, waves) : gate.verdict.unhealthy;
   return { release, readiness, waves, gate, objects: isWell ? [] : withWaves(unhealthy, entries) };

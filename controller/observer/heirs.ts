@@ -1,4 +1,3 @@
-import type { ReadyReason } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
@@ -6,15 +5,7 @@ import { asNeighbor, type Maker } from '../../engine/prune/neighbors.ts';
 import type { Neighbor } from '../../engine/prune/snapshot.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
-
-/** With these reasons, a Release may be waiting for the one that waits for its objects. */
-export const WAITS_FOR_OTHERS: ReadonlySet<string | undefined> = new Set<ReadyReason>([
-  'WaitingForDependency',
-  'DependencyFailed',
-  'WaitingForClusterWave',
-  'ClusterWaveFailed',
-  'OwnershipConflict',
-]);
+import { waitsForOthers } from '../../engine/summary/reasons.ts';
 
 /** The Releases that wait for objects of others (docs/reference/deletion.md, "Moving objects to another Release"). */
 export class Heirs {
@@ -38,7 +29,7 @@ export class Heirs {
         if (stoppedBy(release).every((uid) => known.has(uid))) return;
         for (const other of othersThan(release, releases.list()))
           if (
-            (WAITS_FOR_OTHERS.has(reasonOf(other)) || other.status?.unpruned !== undefined) &&
+            (waitsForOthers(reasonOf(other)) || other.status?.unpruned !== undefined) &&
             areRelated(release, other)
           )
             wake(storeKey(other));

@@ -1,4 +1,3 @@
-import type { ReadyReason } from '../../api/conditions.ts';
 import { keyString } from '../../api/object.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { asNeighbor } from '../../engine/prune/neighbors.ts';
@@ -10,18 +9,13 @@ import { ownRemoval } from './asking/ownRemoval.ts';
 import type { Rendered } from './renderRelease.ts';
 import { lastApplied, recordsOf } from './rendering/render.ts';
 import { workloadsOf } from './health/probation.ts';
+import { isCausedBy } from '../../engine/summary/reasons.ts';
 
 // A Release that its parent or set has removed keeps running until its grace is over (docs/reference/deletion.md, "Removed Releases").
 
 /** The removal itself causes these: the folder is gone, or other Releases have taken objects. */
-const OF_REMOVAL: ReadonlySet<string | undefined> = new Set<ReadyReason>([
-  'SourceFailed',
-  'RenderFailed',
-  'OwnershipConflict',
-]);
-
 export function mayBeOfRemoval(stop: Halt | undefined): boolean {
-  return OF_REMOVAL.has(stop?.reason);
+  return isCausedBy(stop?.reason, 'Source', 'Render', 'Owner');
 }
 
 /**

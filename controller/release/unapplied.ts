@@ -11,7 +11,6 @@ import type { Halt } from '../base/halt.ts';
 import { keepLastApplied } from './applying/dependencies.ts';
 import { haltOf } from '../base/haltOf.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import { WAITS_FOR_OTHERS } from '../observer/heirs.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { assess, writeInventory } from './applying/apply.ts';
 import { childrenOf, removedChildren } from './applying/children.ts';
@@ -23,6 +22,7 @@ import type { Findings, Found } from './outcome/found.ts';
 import { appliedObjects } from './rendering/listing.ts';
 import { lastApplied, loadEarlier, type Records, recordsOf } from './rendering/render.ts';
 import { settleStranded } from './stranded.ts';
+import { waitsForOthers } from '../../engine/summary/reasons.ts';
 
 type Unapplied = Findings<'awaited' | 'health' | 'isOfEarlier' | 'inventory' | 'waiting' | 'records'>;
 
@@ -59,7 +59,7 @@ export async function whileUnapplied(
     ...((await settleStranded(run, current, found)) ??
       (!isKnown && (await runningHealth(run, current).catch(unlessFailed)))),
     ...(current &&
-      WAITS_FOR_OTHERS.has(stop.reason) && {
+      waitsForOthers(stop.reason) && {
         ...(await handOver(run, current)),
         removedReleases: removedChildren(run, current),
       }),

@@ -15,6 +15,7 @@ import type {
   MemberState,
 } from './adapter.ts';
 import { fieldPatch, fieldSlotOf, firstLineOf, versionAt } from './field.ts';
+import { meaningOf } from '../summary/reasons.ts';
 
 /** A Release of Convoy. */
 export const RELEASE_MEMBERS: MemberAdapter = {
@@ -122,17 +123,6 @@ function isApplied({ metadata, status }: Release): boolean {
   );
 }
 
-/** Reasons that only a change or a new sync request ends. */
-const FINAL: ReadonlySet<string> = new Set(['WaveFailed', 'RolloutFailed', 'DryRunFailed', 'HookFailed']);
-/** Reasons for which a version is not even tried. */
-const NOT_TRIED: ReadonlySet<string> = new Set([
-  'SourceFailed',
-  'RenderFailed',
-  'OrderInvalid',
-  'OwnershipConflict',
-  'AccessDenied',
-]);
-
 /**
  * Why the present generation has failed: before it was tried, while it was applied, or by its health afterwards.
  * `mayPass` marks a failure that often goes away without a change.
@@ -142,7 +132,7 @@ function readFailure(release: Release): Failure | undefined {
   const [ready, applied] = (['Ready', 'Applied'] as const)
     .map((type) => conditionOf(status.conditions, type))
     .map((condition) => (condition?.observedGeneration === metadata.generation ? condition : undefined));
-  if (ready !== undefined && NOT_TRIED.has(ready.reason) && applied?.status !== 'True')
+  if (ready !== undefined && meaningOf(ready.reason).fleet === 'NotTried' && applied?.status !== 'True')
     return {
       reason: ready.reason,
       // The first line is only a summary.
@@ -155,8 +145,8 @@ function readFailure(release: Release): Failure | undefined {
   // While the last request has no result, the conditions are about the time before it.
   const last = status.sync?.recent?.[0];
   if (last !== undefined && last.result === undefined) return undefined;
-  if (FINAL.has(reason)) return { reason, message, mayPass: false };
-  if (reason === 'ApplyFailed') return { reason, message, mayPass: true };
+  const { fleet } = meaningOf(reason);
+  if (fleet === 'AtOnce' || fleet === 'IfItLasts') return { reason, message, mayPass: fleet === 'IfItLasts' };
   const { state, startedAt = '', message: why = '' } = status.rollout ?? {};
   const isOfLastRequest = last === undefined || Date.parse(startedAt) >= Date.parse(last.at);
   if (isOfLastRequest && (state === 'Failed' || state === 'RolledBack'))

@@ -9,7 +9,8 @@ import {
 import type { Release } from '../../api/release.ts';
 import { withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { isFailing, isQueued, standingOf, summaryOf } from '../summary/standing.ts';
+import { isFailing, standingOf, summaryOf } from '../summary/standing.ts';
+import { isCausedBy, isQueued } from '../summary/reasons.ts';
 
 // The statuses of commits (docs/guides/git-hosts.md, "Statuses of commits").
 
@@ -17,12 +18,6 @@ export interface StoredCommit extends CommitStatus {
   of: string;
 }
 
-/** With these reasons of Ready, nothing new is known about any commit. */
-const SAYS_NOTHING: ReadonlySet<string | undefined> = new Set<ReadyReason>([
-  'Suspended',
-  'ClusterUnavailable',
-  'Deleting',
-]);
 const RUNS_DEGRADED = 'It was ready, and has become degraded.';
 
 export function wantsCommits({
@@ -60,7 +55,8 @@ export function withCurrent(before: readonly StoredCommit[], now: StoredCommit):
 export function commitsOfRelease(release: Release, before: readonly StoredCommit[]): readonly StoredCommit[] {
   if (release.spec.pin !== undefined) return replaced(before, 'The Release was pinned');
   const { reason } = conditionOf(release.status?.conditions, 'Ready') ?? {};
-  return SAYS_NOTHING.has(reason) ? before : withRunning(release, withLatest(release, before));
+  const saysNothing = isCausedBy(reason, 'Suspension', 'Cluster', 'Deletion');
+  return saysNothing ? before : withRunning(release, withLatest(release, before));
 }
 
 /** A commit that has succeeded goes on running while a later one waits or is rejected. */

@@ -5,8 +5,8 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { isQueued } from '../summary/standing.ts';
 import type { ReleaseNews } from './news.ts';
+import { isCausedBy, isQueued } from '../summary/reasons.ts';
 
 const MAX_DETAILS = 10;
 const MAX_LINE = 500;
@@ -44,7 +44,7 @@ function versionIn(
   reason: string | undefined,
 ): { renderRef?: string; revision?: string } | undefined {
   if (isQueued(reason)) return status.lastSuccessful;
-  const hasNoRender = (reason === 'RenderFailed' || reason === 'SourceFailed') && spec.pin === undefined;
+  const hasNoRender = isCausedBy(reason, 'Source', 'Render') && spec.pin === undefined;
   return hasNoRender && status.source?.revision !== status.lastAttempted?.revision
     ? status.source
     : status.lastAttempted;

@@ -5,16 +5,9 @@ import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { hasStrandedFailure } from '../status/stranded.ts';
 import { patientOf, remedyFor } from '../summary/remedies.ts';
-import {
-  detailsIn,
-  isFailing,
-  isOver,
-  isQueued,
-  type Standing,
-  standingOf,
-  STATES,
-} from '../summary/standing.ts';
+import { detailsIn, isFailing, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
 import { commitsOfRelease, wantsCommits } from './commits.ts';
+import { isQueued } from '../summary/reasons.ts';
 
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 

@@ -3,6 +3,7 @@
 import type { WaveProgress } from '../../api/release.ts';
 import { beginApply } from './decide.ts';
 import type { Rollout } from './rollout.ts';
+import { isCausedBy } from '../summary/reasons.ts';
 
 interface BeforeWaves {
   at: 'BeforeWaves';
@@ -34,13 +35,10 @@ interface Limit {
   now: number;
 }
 
-/** Reasons for which waves are not sent, whatever the version is. */
-const HOLDS: ReadonlySet<string | undefined> = new Set([
-  'Suspended',
-  'WaitingForClusterWave',
-  'ClusterWaveFailed',
-  'ClusterUnavailable',
-]);
+/** Whether waves are not sent, whatever the version is. */
+function isHold(reason: string | undefined): boolean {
+  return isCausedBy(reason, 'Suspension', 'LowerWave', 'Cluster');
+}
 
 /**
  * Restarts the deadline of a progressing rollout in four cases:
@@ -58,7 +56,7 @@ export function restartDeadline(
   if (rollout === undefined || limit.isPinned) return rollout;
   const restarts =
     moment.at === 'BeforeWaves'
-      ? moment.isNewAttempt || (!moment.wasApplied && HOLDS.has(moment.readyReason) && moment.isWellSoFar())
+      ? moment.isNewAttempt || (!moment.wasApplied && isHold(moment.readyReason) && moment.isWellSoFar())
       : (moment.wasRefused && !moment.isRefused) ||
         (!moment.wasApplied && hasLateWave(rollout, moment, limit));
   return restarts ? beginApply(rollout, limit) : rollout;

@@ -4,18 +4,12 @@ import { dependenciesOf } from '../waves/dependencies.ts';
 import { isHeld, type Ledger, namesIn } from './record.ts';
 import { hasClaimed, homeOf, isOtherApplication, siteOf } from './siblings.ts';
 import { nameOf, type Scene } from './situation.ts';
+import { waitsForOthers } from '../summary/reasons.ts';
 
 // The Releases that the deletion of an orphan waits for (docs/reference/sets.md, "Deleting").
 
 /** One is enough to hold a deletion. */
 const MAX_HEIRS = 100;
-
-const BEHIND_OTHERS: ReadonlySet<string> = new Set([
-  'WaitingForClusterWave',
-  'ClusterWaveFailed',
-  'WaitingForDependency',
-  'DependencyFailed',
-]);
 
 const reasonOf = ({ status }: Release): string => conditionOf(status?.conditions, 'Ready')?.reason ?? '';
 
@@ -30,7 +24,7 @@ export function heirsOf(
   // Those that wait for a Release which needs the deletion would wait for ever. They have said which data they want.
   const isNeeded = members.some((one) => reasonOf(one) === 'OwnershipConflict');
   const begun = new Set(
-    members.filter((one) => hasTried(one) || (isNeeded && BEHIND_OTHERS.has(reasonOf(one)))).map(nameOf),
+    members.filter((one) => hasTried(one) || (isNeeded && waitsForOthers(reasonOf(one)))).map(nameOf),
   );
   const untried = Map.groupBy(
     latest.releases.values().filter((one) => !begun.has(nameOf(one))),

@@ -9,7 +9,7 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { isOfSet, type Revision } from '../revisions/revision.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { standingOf } from '../summary/standing.ts';
+import { isFailing, standingOf } from '../summary/standing.ts';
 import { applicationsIn } from './applications.ts';
 import type { SetRecord } from './record.ts';
 
@@ -130,7 +130,8 @@ export function isOutOfReach({ status }: Release): boolean {
 export function outcomeOf(release: Release): 'ready' | 'failed' | 'progressing' {
   const ready = conditionOf(release.status?.conditions, 'Ready');
   if (ready === undefined || ready.observedGeneration !== release.metadata.generation) return 'progressing';
-  const { state } = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
-  if (['Failed', 'RolledBack', 'Degraded'].includes(state)) return 'failed';
+  const standing = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
+  // Without its rollout, a degraded Release has no time left.
+  if (isFailing(standing, {})) return 'failed';
   return ready.status === 'True' ? 'ready' : 'progressing';
 }

@@ -17,6 +17,7 @@ import type { Progress } from './progress.ts';
 import { newTypesNote } from './chartStatus.ts';
 import { strandedLines } from './stranded.ts';
 import { rollsBack } from '../rollout/rollout.ts';
+import { isCausedBy } from '../summary/reasons.ts';
 
 /** Lists show only this line of the message. */
 const HAS_DRIFTED = 'Objects have drifted, which a sync request corrects.';
@@ -133,7 +134,8 @@ function readyObservation(
   const healthy = conditionOf(conditions, 'Healthy');
   if (stop !== undefined) {
     const { reason, summary, stage } = stop;
-    const isIdle = stage === 'Cluster' || ['Suspended', 'Deleting', 'WaitingForHook'].includes(reason);
+    const isIdle =
+      stage === 'Cluster' || isCausedBy(reason, 'Suspension', 'Deletion') || reason === 'WaitingForHook';
     const stranded = isIdle ? [] : strandedLines(release, healthy?.status === 'True');
     return { status: 'False', reason, message: [stop.message, ...stranded].join('\n'), summary };
   }

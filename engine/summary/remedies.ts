@@ -4,6 +4,7 @@ import { RESOURCES } from '../../api/group.ts';
 import type { HookStatus, JobRecord, Release } from '../../api/release.ts';
 import { hasFailedDeleteHook, hookKey } from '../hooks/chartHook.ts';
 import { failedJobOf } from './failedJob.ts';
+import { awaitsHealth } from './reasons.ts';
 
 /** The Release that a remedy is for. */
 export interface Patient {
@@ -74,8 +75,6 @@ const retryCommand: Remedy = ({ namespace, name }) => [
   'If the cause is not in the source, fix it and retry the same version:',
   `kubectl convoy release sync ${name} -n ${namespace} --force`,
 ];
-/** With these reasons, a Release waits for health, which a failed Job never gets. */
-const AWAITS_HEALTH: ReadonlySet<string> = new Set(['Progressing', 'Degraded', 'WaitingForWaveHealth']);
 
 function runJobAgain(release: Patient, job: JobRecord): string[] {
   const { namespace, name, cluster } = release;
@@ -305,7 +304,8 @@ const GOING_BACK: Readonly<Record<'Pin' | 'Rollback', Partial<Record<string, Rem
 export function remedyFor(reason: string, release: Patient): string[] {
   if (!Object.hasOwn(REMEDIES, reason)) return [];
   const special = release.goesBackBy && GOING_BACK[release.goesBackBy][reason];
-  const job = AWAITS_HEALTH.has(reason) ? release.failedJob : undefined;
+  // A failed Job never becomes healthy.
+  const job = awaitsHealth(reason) ? release.failedJob : undefined;
   const lines = job ? runJobAgain(release, job) : (special ?? REMEDIES[reason as ReadyReason])(release);
   if (release.isLocal !== true || lines.length === 0) return lines;
   const { name, namespace } = release;

@@ -1,5 +1,6 @@
 import type { ReadyReason } from '../../api/conditions.ts';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
+import { awaitsHealth, isQueued, meaningOf } from './reasons.ts';
 
 /** The states of Releases and Fleets, in order of need. */
 export const STATES = {
@@ -22,42 +23,6 @@ export const STATES = {
 
 export type StateName = keyof typeof STATES;
 
-/** The state for each reason of the Ready condition. A new reason does not compile without one. */
-const STATE_OF: Readonly<Record<ReadyReason, StateName>> = {
-  Applied: 'Healthy',
-  AllHealthy: 'Healthy',
-  NotAssessed: 'Applied',
-  Pinned: 'Pinned',
-  RolledBack: 'RolledBack',
-  Suspended: 'Suspended',
-  Progressing: 'Updating',
-  Degraded: 'Degraded',
-  AssessmentUnknown: 'Unknown',
-  ClusterUnavailable: 'Unknown',
-  WaitingForWaveHealth: 'Waiting',
-  WaitingForStage: 'Waiting',
-  WaitingForClusterWave: 'Waiting',
-  WaitingForDependency: 'Waiting',
-  WaitingForSync: 'Waiting',
-  WaitingForHook: 'Waiting',
-  Retrying: 'Waiting',
-  Deleting: 'Waiting',
-  ClusterWaveFailed: 'Failed',
-  DependencyFailed: 'Failed',
-  WaveFailed: 'Failed',
-  RolloutFailed: 'Failed',
-  DryRunFailed: 'Failed',
-  ApplyFailed: 'Failed',
-  HookFailed: 'Failed',
-  OwnershipConflict: 'Failed',
-  AccessDenied: 'Failed',
-  SourceFailed: 'Failed',
-  RenderFailed: 'Failed',
-  OrderInvalid: 'Failed',
-  PruneFailed: 'Failed',
-  UnexpectedError: 'Failed',
-};
-
 /** What a Release does, in one sentence that does not change with the time. */
 export interface Standing {
   state: StateName;
@@ -78,14 +43,9 @@ const LONGEST = 120;
 
 export function standingOf(release: Release, { reason, message }: Reported): Standing {
   const isUnchecked = reason === 'Applied' && release.spec.healthAssessment === undefined;
-  const usual = STATE_OF[hiddenBy(reason, release) ?? reason];
+  const usual = meaningOf(hiddenBy(reason, release) ?? reason).state;
   const state = isUnchecked ? 'Applied' : isOver(release, reason) ? 'Failed' : usual;
   return { state, summary: summaryIn(message), reason };
-}
-
-/** Whether a new version has not begun, so that the health is that of the one before. */
-export function isQueued(reason: string | undefined): boolean {
-  return reason === 'WaitingForSync' || reason === 'WaitingForDependency';
 }
 
 /** Waiting is normal and pages nobody, so it must not hide that the running version is broken. */
@@ -106,16 +66,9 @@ function illnessOf({ status }: Release): 'Degraded' | 'Progressing' | 'Assessmen
   return progressing > 0 ? 'Progressing' : unknown > 0 ? 'AssessmentUnknown' : undefined;
 }
 
-const MAY_STILL_PASS: ReadonlySet<ReadyReason> = new Set([
-  'Progressing',
-  'Degraded',
-  'WaitingForWaveHealth',
-  'WaitingForStage',
-]);
-
 /** The rollout has failed, although its objects may still become healthy. */
 export function isOver({ status, spec }: Release, reason: ReadyReason): boolean {
-  return status?.rollout?.state === 'Failed' && spec.pin === undefined && MAY_STILL_PASS.has(reason);
+  return status?.rollout?.state === 'Failed' && spec.pin === undefined && awaitsHealth(reason);
 }
 
 /** While a rollout has time left, its own verdict is still to come. */

@@ -6,6 +6,7 @@ import { standingOf } from './clusterWave.ts';
 import { hasAddress } from '../source/place.ts';
 import { limitOf } from './gate.ts';
 import { comparable, type Inputs, lagsBehind, inputStandingOf } from './inputs.ts';
+import { isCausedBy } from '../summary/reasons.ts';
 
 /** An entry of `syncPolicy.dependsOn`, with its defaults. */
 export interface Dependency {
@@ -77,10 +78,7 @@ export function judgeDependencies(
 /** Whether the dependencies of a Release can be the reason why it does not pass. */
 export function mayWait({ status, metadata }: Release): boolean {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
-  return (
-    ready?.observedGeneration !== metadata.generation ||
-    /^(?:WaitingForDependency|DependencyFailed)$/.test(ready?.reason ?? '')
-  );
+  return ready?.observedGeneration !== metadata.generation || isCausedBy(ready?.reason, 'Dependency');
 }
 
 type Open = Dependency & { why: string };

@@ -46,7 +46,7 @@ const SAID_ELSEWHERE: readonly RegExp[] = [
   /^that version is not healthy either$/,
 ];
 
-/** @param verdict why the command has ended, see verdictOn */
+/** @param verdict why the command has ended, see Follower */
 export function failureOf({ release, causes }: RolloutView, verdict: string, advice: Advice): Failure {
   const { name, namespace = '' } = release.metadata;
   const { rollout, lastAttempted, pin } = release.status ?? {};

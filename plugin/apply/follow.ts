@@ -1,12 +1,13 @@
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { SyncState } from '../../client/act/sync.ts';
+import { Follower, type Written } from '../../client/follow/follower.ts';
+import type { SyncState } from '../../client/follow/verdict.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { joinSections } from '../../client/lines/page.ts';
 import type { Hide } from '../../client/pods/hiding.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import type { Session } from '../../client/session/session.ts';
-import { isFailure, readinessOf } from '../../client/state/readiness.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
 import type { Invocation } from '../cli/command.ts';
 import { warnTo } from '../cli/io.ts';
 import { noController } from '../local/presence.ts';
@@ -16,7 +17,7 @@ import type { Run } from './drive.ts';
 import { isOver, withoutHopeless } from './hopeless.ts';
 import { frameOf, linesOf, type RolloutView } from './progress.ts';
 import { LOG_WIDTH } from './report.ts';
-import { verdictOn, type Written } from './verdict.ts';
+import { failsCommand } from '../../engine/summary/reasons.ts';
 
 /** For a controller that nobody has seen. */
 const PATIENCE_MS = 15_000;
@@ -103,7 +104,7 @@ function isTested({ release, state }: RolloutView): boolean {
   if (state.phase !== 'running') return isOver(state);
   const { reason } = readinessOf(release);
   if (reason.startsWith('WaitingFor')) return true;
-  return !isFailure(reason) && release.status?.attempt?.dryRunPassed !== false;
+  return !failsCommand(reason) && release.status?.attempt?.dryRunPassed !== false;
 }
 
 /** Whether the version has failed before any of its objects was applied. */
@@ -129,15 +130,16 @@ function linesOfAll(views: readonly RolloutView[], now: Date): Map<string, strin
 class Rollout {
   readonly causes: Causes;
   readonly #written: Written;
+  readonly #follower: Follower;
   readonly #since: number;
   #controller: Run['controller'];
   #hasSeenOwnStatus = false;
-  #rolledBackAt: number | undefined;
   #ended: RolloutView | undefined;
 
   constructor(written: Written, { controller }: Run, since: number, causes: Causes) {
     this.causes = causes;
     this.#written = written;
+    this.#follower = new Follower(written, 'Spec');
     this.#controller = controller;
     this.#since = since;
     controller?.beforeRollback.set(storeKey(written.release), () => causes.readFinally());
@@ -163,9 +165,7 @@ class Rollout {
       stored.metadata.resourceVersion !== resourceVersion &&
       (stored.status?.observedGeneration ?? 0) >= generation;
     if (judged === undefined) return { phase: isTouched ? 'running' : 'queued' };
-    this.#rolledBackAt =
-      judged.status?.rollout?.state === 'RolledBack' ? (this.#rolledBackAt ?? now) : undefined;
-    return verdictOn(judged, this.#written, now - (this.#rolledBackAt ?? now));
+    return this.#follower.see(judged, now);
   }
 
   /** With `--local`, a stored status can be from an earlier command. */

@@ -1,12 +1,11 @@
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { SyncState } from '../../client/act/sync.ts';
+import type { SyncState } from '../../client/follow/verdict.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { clusterOf, readWaveStrategy } from '../../engine/waves/clusterWave.ts';
 import { dependenciesOf } from '../../engine/waves/dependencies.ts';
 import type { SyncView } from '../release/syncPage.ts';
-
-const WAITS_FOR_OTHERS: ReadonlySet<string> = new Set(['WaitingForDependency', 'WaitingForClusterWave']);
+import { failsCommand, waitsForOthers } from '../../engine/summary/reasons.ts';
 
 export function isOver({ phase }: SyncState): boolean {
   return phase === 'done' || phase === 'failed';
@@ -14,8 +13,12 @@ export function isOver({ phase }: SyncState): boolean {
 
 /** If all that have not ended wait for other Releases, and one has failed, they would wait in vain. */
 export function withoutHopeless<View extends SyncView>(views: readonly View[]): View[] {
-  const waits = ({ release, state }: SyncView): boolean =>
-    state.phase === 'running' && WAITS_FOR_OTHERS.has(readinessOf(release).reason) && !isNext(release, views);
+  const waits = ({ release, state }: SyncView): boolean => {
+    const { reason } = readinessOf(release);
+    return (
+      state.phase === 'running' && waitsForOthers(reason) && !failsCommand(reason) && !isNext(release, views)
+    );
+  };
   const isStuck =
     views.some(({ state }) => state.phase === 'failed') &&
     views.every((view) => isOver(view.state) || waits(view));

@@ -2,7 +2,7 @@
 import type { Release } from '../../api/release.ts';
 import { deadlineOf, rolloutDeadline } from '../../client/lines/deadline.ts';
 import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
-import { isFailure, readinessOf } from '../../client/state/readiness.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
@@ -11,6 +11,7 @@ import { progressText, type SyncView, waitsFor, wavesOf } from '../release/syncP
 import { waveLine, waveTable } from '../waves/page.ts';
 import { type Cause, causeIn, isTakenBack } from './causes.ts';
 import { versionName, withVersionNames } from './versionName.ts';
+import { failsCommand } from '../../engine/summary/reasons.ts';
 
 /** Until then, a log leaves out the states that a quick rollout only passes through (ms). */
 const QUIET_MS = 5_000;
@@ -61,7 +62,7 @@ export function linesOf(view: RolloutView, now: Date): [string, string][] {
 }
 
 function hasFailed(release: Release): boolean {
-  return isFailure(readinessOf(release).reason);
+  return failsCommand(readinessOf(release).reason);
 }
 
 /** What the Release waits for, without what its pods say. */

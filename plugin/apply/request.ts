@@ -4,16 +4,17 @@ import type { Release } from '../../api/release.ts';
 import { formatSyncRequest, joinOrReplace } from '../../api/syncRequest.ts';
 import { handledIds, requestSync } from '../../client/act/sync.ts';
 import type { Session } from '../../client/session/session.ts';
-import { isFailure, readinessOf } from '../../client/state/readiness.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { hasAddress } from '../../engine/source/place.ts';
 import type { Inputs } from '../../engine/waves/inputs.ts';
-import type { Written } from './verdict.ts';
+import type { Written } from '../../client/follow/follower.ts';
 import { hasSameInput, type Wanted } from './wanted.ts';
 import { isSameSpec, store } from './write.ts';
 import { parseDuration } from '../../api/duration.ts';
 import type { Flags } from '../cli/flags.ts';
 import { lastingDeadline } from './settings.ts';
+import { failsCommand, needsForce } from '../../engine/summary/reasons.ts';
 
 /** What the command knows about the source as it is now. */
 interface Known {
@@ -25,9 +26,6 @@ interface Known {
   /** Asks for new random values. */
   rerenders: boolean;
 }
-
-/** A request does not change these. */
-const STAYS_FAILED: ReadonlySet<string> = new Set(['RolledBack', 'RolloutFailed', 'WaveFailed', 'Deleting']);
 
 /** Whether a command tries a version again that has failed. A pipeline that is run again cannot add `--retry`. */
 export function triesAgain(
@@ -83,7 +81,7 @@ async function requestIfNeeded(
   const isOtherRender = known.renderRef !== status.lastAttempted?.renderRef;
   const isManual =
     spec.syncPolicy?.mode === 'Manual' && (!isSame || isOtherRender || reason === 'WaitingForSync');
-  const hasFailed = isFailure(reason) && !STAYS_FAILED.has(reason) && (isSame || !isOtherRender);
+  const hasFailed = failsCommand(reason) && !needsForce(reason) && (isSame || !isOtherRender);
   const force = known.retries && live !== undefined;
   if (!force && !isManual && !hasFailed && !(isSame && needsFetch(stored, known)))
     return { release: stored, hasUnreadInput: isSame && isOtherRender && hasOtherInputs(stored, known) };

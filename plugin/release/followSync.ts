@@ -8,7 +8,9 @@ import { CliProblem } from '../../client/base/problem.ts';
 import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import { type Asked, requestSync, SyncFollower, type SyncState } from '../../client/act/sync.ts';
+import { type Asked, requestSync } from '../../client/act/sync.ts';
+import { Follower } from '../../client/follow/follower.ts';
+import type { SyncState } from '../../client/follow/verdict.ts';
 import { showProgress } from '../page/progress.ts';
 import { askedData } from './asked.ts';
 import { askedText } from '../../client/lines/asked.ts';
@@ -34,7 +36,7 @@ export async function followSync(invocation: Invocation): Promise<number> {
     const limitMs = flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const timeout = AbortSignal.timeout(limitMs);
     const signal = AbortSignal.any([interrupted, timeout]);
-    const follower = new SyncFollower(asked.request.id, asked.release);
+    const follower = new Follower({ release: asked.release, request: asked.request.id }, 'Request');
     const since = io.now().getTime();
     let { release } = asked;
     const isDeletion = release.metadata.deletionTimestamp !== undefined;
@@ -43,9 +45,9 @@ export async function followSync(invocation: Invocation): Promise<number> {
       : { phase: 'failed', why: 'the Release was deleted' };
     const look = (followed: Followed): RequestView => {
       const [found] = followed.releases();
-      const state = found === undefined ? ifGone : follower.see(found);
+      const state = found === undefined ? ifGone : follower.see(found, io.now().getTime());
       release = found ?? release;
-      const request = { ...asked.request, id: follower.id };
+      const request = { ...asked.request, id: follower.id ?? asked.request.id };
       return { release, inventory: followed.inventoryOf(release), state, request, since };
     };
     try {

@@ -15,6 +15,7 @@ import { pinnedNumber } from '../../engine/rollout/renders.ts';
 import { thenText, deadlineOf } from '../../client/lines/deadline.ts';
 import { count } from '../../api/text.ts';
 import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
+import { isCausedBy, meaningOf, type Cause, waitsForOthers } from '../../engine/summary/reasons.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits, the rollout and the prune of a Release, as far as it has them. */
 export function rolloutFields(release: Release, page: Page): string[] {
@@ -43,7 +44,7 @@ export function rolloutLine(release: Release): string | undefined {
   const { rollout } = release.status ?? {};
   if (rollout === undefined) return undefined;
   const { state, renderRef, message = '' } = rollout;
-  const isTimed = state === 'Progressing' && !HELD.has(readinessOf(release).reason);
+  const isTimed = state === 'Progressing' && !isHeldBy(readinessOf(release).reason);
   const deadline = isTimed ? deadlineOf(release, rollout) : undefined;
   const until = deadline === undefined ? '' : ` until ${timestamp(new Date(deadline))}`;
   return `${state} (${shortDigest(renderRef)})${until}${message === '' ? '' : `: ${message}`}`;
@@ -141,33 +142,27 @@ function wentBackTo({ status = {} }: Release): string {
   return ` to ${shortDigest(renderRef)}${number === undefined ? '' : ` (history ${number})`}${isThere ? '' : ', which is not completely applied yet'}`;
 }
 
-/** With these reasons, the version waits for its turn, or is rejected. */
-const HELD: ReadonlySet<string> = new Set([
-  'WaitingForSync',
-  'WaitingForDependency',
-  'DependencyFailed',
-  'WaitingForClusterWave',
-  'ClusterWaveFailed',
-  'DryRunFailed',
-  'OwnershipConflict',
-]);
+/** Whether the version waits for its turn, or is rejected. */
+function isHeldBy(reason: string): boolean {
+  return waitsForOthers(reason) || isCausedBy(reason, 'Request', 'DryRun');
+}
 
 /** Whether nothing of the version is applied yet. */
 function isHeld(release: Release): boolean {
   const { reason } = readinessOf(release);
   if (release.status?.lastAttempted?.failure?.stage === 'DryRun') return true;
-  if (reason !== 'WaitingForHook' && reason !== 'HookFailed') return HELD.has(reason);
+  if (!isCausedBy(reason, 'Hook')) return isHeldBy(reason);
   const begun = release.status?.hooks?.filter(({ state }) => state === 'Running' || state === 'Failed') ?? [];
   return begun.length > 0 && begun.every(({ phase }) => phase === 'preSync' || phase === 'syncFailed');
 }
 
-/** With these reasons, a reconcile ends before it decides the rollout. A pin needs no source. */
-const UNDECIDED: Readonly<Partial<Record<string, { until: string; mayPin: boolean }>>> = {
-  SourceFailed: { until: 'the source can be read', mayPin: true },
-  RenderFailed: { until: 'the source can be rendered', mayPin: true },
-  OrderInvalid: { until: 'the order is valid', mayPin: true },
-  Suspended: { until: 'the Release is resumed', mayPin: false },
-  ClusterUnavailable: { until: 'the cluster is connected', mayPin: false },
+/** With these causes, a reconcile ends before it decides the rollout. A pin needs no source. */
+const UNDECIDED: Readonly<Partial<Record<Cause, { until: string; mayPin: boolean }>>> = {
+  Source: { until: 'the source can be read', mayPin: true },
+  Render: { until: 'the source can be rendered', mayPin: true },
+  Order: { until: 'the order is valid', mayPin: true },
+  Suspension: { until: 'the Release is resumed', mayPin: false },
+  Cluster: { until: 'the cluster is connected', mayPin: false },
 };
 
 /** Nothing if no other version than `from` was healthy. */
@@ -205,7 +200,11 @@ function progress(release: Release, rollout: RolloutStatus, now: Date): string[]
   if (release.spec.pin !== undefined) return ['The rollout is paused while the Release is pinned.'];
   const { stranded } = release.status ?? {};
   const { reason } = readinessOf(release);
-  if (stranded !== undefined && judgesStranded(release) && UNDECIDED[reason]?.mayPin !== false)
+  if (
+    stranded !== undefined &&
+    judgesStranded(release) &&
+    UNDECIDED[meaningOf(reason).cause]?.mayPin !== false
+  )
     return strandedProgress(release, stranded, now);
   if (isHeld(release))
     return ['The deadline starts when the version is applied.', ...leftRunning(release, rollout)];
@@ -214,7 +213,7 @@ function progress(release: Release, rollout: RolloutStatus, now: Date): string[]
   if (deadline === undefined || limit === undefined) return ['There is no deadline.'];
   const left = deadline - now.getTime();
   // A controller that still has the files of the source decides in time.
-  const obstacle = reason === 'SourceFailed' && left > 0 ? undefined : UNDECIDED[reason];
+  const obstacle = reason === 'SourceFailed' && left > 0 ? undefined : UNDECIDED[meaningOf(reason).cause];
   if (obstacle !== undefined)
     return [
       `The rollout is not decided until ${obstacle.until}, even at its deadline.`,

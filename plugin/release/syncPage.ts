@@ -10,7 +10,7 @@ import { type WaveState, waveStates } from '../../client/state/waveStates.ts';
 import { span } from '../../client/text/span.ts';
 import type { ProgressLines } from '../page/progress.ts';
 import { waveLine, waveTable } from '../waves/page.ts';
-import type { SyncState } from '../../client/act/sync.ts';
+import type { SyncState } from '../../client/follow/verdict.ts';
 import { rolloutFields, rolloutLine } from './rolloutFields.ts';
 
 /** A Release while a command waits for it. */

@@ -24,6 +24,7 @@ import {
   type WhyReport,
   SHOWN_OBJECTS,
 } from '../../client/why/whyReport.ts';
+import { isCausedBy } from '../../engine/summary/reasons.ts';
 
 /** The output of `release why -o json`: like the page, but with all objects and exact times. */
 export function whyData(report: WhyReport): Record<string, unknown> {
@@ -156,13 +157,10 @@ function thenText({ verdict, wave, after, onFailure, goesBack }: WhyGate, { spec
     : `${outcome}; wave ${wave} is still applied if wave ${after} becomes healthy later${again}`;
 }
 
-/** Reasons that are caused by a hook. */
-const CAUSED_BY_HOOK: ReadonlySet<string> = new Set(['WaitingForHook', 'HookFailed']);
-
 /** All hooks of the sync if one of them blocks the Release, waits for it or has failed; otherwise none. */
 function hooksOf({ readiness, release }: WhyReport): readonly HookStatus[] {
   const { hooks = [] } = release.status ?? {};
-  return CAUSED_BY_HOOK.has(readiness.reason) || hooks.some(waitsForHealth) ? hooks : [];
+  return isCausedBy(readiness.reason, 'Hook') || hooks.some(waitsForHealth) ? hooks : [];
 }
 
 function objectsHeading({ release, objects, gate, waves }: WhyReport): string[] {
@@ -225,20 +223,11 @@ function logLines({ logs }: WhyObject, page: Page): string[] {
   ];
 }
 
-/** Reasons for which the commands of the unhealthy objects are enough. */
-const ABOUT_HEALTH: ReadonlySet<string> = new Set([
-  'Progressing',
-  'Degraded',
-  'AssessmentUnknown',
-  'WaitingForWaveHealth',
-  'WaveFailed',
-  'RolloutFailed',
-  'WaitingForHook',
-]);
-
 /** Remedies are shown only if the objects above do not already come with a command, or if a rollback has not helped. */
 function advice(report: WhyReport, page: Page): string[] {
-  const isExplained = report.objects.length > 0 && ABOUT_HEALTH.has(report.readiness.reason);
+  const { reason } = report.readiness;
+  const isAboutHealth = isCausedBy(reason, 'Gate', 'Health', 'Assessment') || reason === 'WaitingForHook';
+  const isExplained = report.objects.length > 0 && isAboutHealth;
   const { goesBackBy, failedJob } = patientOf(report.release);
   if (isExplained && goesBackBy !== 'Rollback' && failedJob === undefined) return [];
   return whatToDo(page, report.readiness.status, remediesOf(report));

@@ -6,6 +6,7 @@ import type { Memory, Remembered } from '../evidence/memory.ts';
 import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
 import { attemptId, isCarried, isUnderWay, needsNoWrite, type Update } from '../members/updates.ts';
 import { versionFor } from './versions.ts';
+import { needsForce } from '../../summary/reasons.ts';
 
 /** Members that are written in one tick. */
 const MAX_WRITES = 200;
@@ -75,17 +76,15 @@ function beginOf(member: Member, update: Update, rollout: FleetRollout): Write |
     return undefined;
   const id = attemptId(rollout.metadata.name, attempt);
   const { version } = rollout.spec;
-  const isForced = attempt > 1 || (isRetry(member, rollout) && NEEDS_FORCE.has(member.failure?.reason));
+  const isForced = attempt > 1 || (isRetry(member, rollout) && isGivenUp(member));
   return { do: 'updateMember', member, change: { version, attempt: { id, isForced } } };
 }
 
-/** After these, a Release starts over with the same render only if it is forced, which skips its dry run. */
-const NEEDS_FORCE: ReadonlySet<string | undefined> = new Set([
-  'WaveFailed',
-  'RolloutFailed',
-  'Failed',
-  'RolledBack',
-]);
+/** Such a Release starts over with the same render only if it is forced, which skips its dry run. */
+function isGivenUp({ failure }: Member): boolean {
+  // The state of a failed rollout is no reason of Ready.
+  return needsForce(failure?.reason) || failure?.reason === 'Failed';
+}
 
 /** True if the rollout repeats the version that the member has already. */
 export function isRetry({ version }: Member, { spec }: FleetRollout): boolean {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { READY_MEANINGS, type ReadyReason, READY_REASONS, HEALTHY_REASONS } from '../../../api/conditions.ts';
-import type { Release } from '../../../api/release.ts';
-import { SyncFollower } from '../../../client/act/sync.ts';
+import type { JobRecord, Release } from '../../../api/release.ts';
+import { Follower } from '../../../client/follow/follower.ts';
 import { readinessOf } from '../../../client/state/readiness.ts';
 import { readRelease } from '../../../engine/members/release.ts';
 import { commitsOfRelease } from '../../../engine/notifications/commits.ts';
 import { outcomeOf } from '../../../engine/sets/situation.ts';
-import { verdictOn } from '../../../plugin/apply/verdict.ts';
 import { before, condition, digest, release } from './release.ts';
+import { remedyFor } from '../../../engine/summary/remedies.ts';
 
 // What each judge of a Release makes of each reason of its Ready condition.
 
@@ -72,8 +72,8 @@ function answersTo(reason: ReadyReason): string[] {
   const earlier = release(undefined);
   const { failure } = readRelease(seen, { apiVersion: '', kind: 'Release', selector: {} }, '1');
   return [
-    verdictOn(seen, { release: earlier }, 0).phase,
-    new SyncFollower('mine', earlier).see(seen).phase,
+    new Follower({ release: earlier }, 'Spec').see(seen, 0).phase,
+    new Follower({ release: earlier, request: 'mine' }, 'Request').see(seen, 0).phase,
     outcomeOf(seen),
     commitsOfRelease(seen, [])[0]?.state ?? '-',
     failure === undefined ? '-' : failure.mayPass ? 'later' : 'now',
@@ -88,3 +88,13 @@ test('Each reason has its answers', () => {
     .map((line) => line.split(/ +/));
   expect(reasons.map((reason) => [reason, ...answersTo(reason)])).toEqual(rows);
 });
+
+test.for(['Progressing', 'WaitingForWaveHealth', 'WaitingForStage'])(
+  'A failed Job that is awaited with the reason %s gets the advice to run it again',
+  (reason) => {
+    const failedJob = { namespace: 'apps', name: 'migrate' } as JobRecord;
+    expect(remedyFor(reason, { namespace: 'apps', name: 'shop', failedJob })).toContain(
+      'kubectl -n apps delete job migrate',
+    );
+  },
+);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Condition, type Release, type ReleaseStatus } from '../../../../api/release.ts';
 import { ROLLBACK_AHEAD } from '../../../../engine/rollout/decide.ts';
-import { verdictOn } from '../../../../plugin/apply/verdict.ts';
+import { Follower, type Written } from '../../../../client/follow/follower.ts';
 import { before, condition, digest, release } from '../release.ts';
 
 const spec: Release['spec'] = {
@@ -17,6 +17,12 @@ const rollout = (state: string, message = '') => ({
 });
 const earlier = { lastHealthy: { renderRef: digest('a'), revision: '', at: before(99) } };
 const begun = { attempt: { renderRef: digest('b'), kind: 'Sync', startedAt: before(5), waves: [] } };
+
+function verdictOn(seen: Release, written: Written, afterMs: number) {
+  const follower = new Follower(written, 'Spec');
+  follower.see(seen, 0);
+  return follower.see(seen, afterMs);
+}
 
 test.for<[string, object, string, number?]>([
   ['is ready', { ...ready('Applied', 'True'), ...rollout('Succeeded') }, 'done'],

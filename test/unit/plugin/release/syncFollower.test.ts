@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SYNC } from '../../../../api/annotations.ts';
 import type { Condition, Release, ReleaseStatus } from '../../../../api/release.ts';
-import { SyncFollower } from '../../../../client/act/sync.ts';
+import { Follower } from '../../../../client/follow/follower.ts';
 import { before, condition, digest, release } from '../release.ts';
 
 type Recent = NonNullable<NonNullable<ReleaseStatus['sync']>['recent']>[number];
@@ -27,10 +27,14 @@ const READY = condition('Ready', 'True', 'Applied', '3 objects applied');
 const HOLD = condition('Ready', 'False', 'WaitingForWaveHealth', 'wave 1 waits');
 const MINE = { annotation: { id: 'mine' } };
 
+function followerOfMine() {
+  return new Follower({ release: seen(MINE), request: 'mine' }, 'Request');
+}
+
 function follow(...states: Seen[]) {
-  const follower = new SyncFollower('mine', seen(MINE));
+  const follower = followerOfMine();
   return states
-    .map((state) => follower.see(seen(state)))
+    .map((state) => follower.see(seen(state), 0))
     .map((state) => ('why' in state ? state.why : state.phase));
 }
 
@@ -115,12 +119,12 @@ describe('the follower of a sync request', () => {
   it('keeps waiting while the status is for an older generation', () => {
     const edited = seen({ recent: [{ result: 'Applied' }], ready: READY });
     edited.metadata.generation = 2;
-    expect(new SyncFollower('mine', seen(MINE)).see(edited)).toEqual({ phase: 'running' });
+    expect(followerOfMine().see(edited), 0).toEqual({ phase: 'running' });
   });
 
   it('returns the id of the request that it currently follows', () => {
-    const follower = new SyncFollower('mine', seen(MINE));
-    follower.see(seen({ annotation: { id: 'theirs', supersedes: ['mine'] } }));
+    const follower = followerOfMine();
+    follower.see(seen({ annotation: { id: 'theirs', supersedes: ['mine'] } }), 0);
     expect(follower.id).toBe('theirs');
   });
 });
@@ -140,15 +144,18 @@ describe('a sync that is applied but not healthy', () => {
   };
 
   it('fails when its rollout fails', () => {
-    const follower = new SyncFollower('mine', seen(MINE));
-    expect(follower.see(applied('a', 'Progressing'))).toEqual({ phase: 'running' });
-    expect(follower.see(applied('a', 'Failed'))).toEqual({ phase: 'failed', why: 'RolloutFailed: too late' });
+    const follower = followerOfMine();
+    expect(follower.see(applied('a', 'Progressing'), 0)).toEqual({ phase: 'running' });
+    expect(follower.see(applied('a', 'Failed'), 0)).toEqual({
+      phase: 'failed',
+      why: 'RolloutFailed: too late',
+    });
   });
 
   it('fails when a new version replaces it', () => {
-    const follower = new SyncFollower('mine', seen(MINE));
-    expect(follower.see(applied('a'))).toEqual({ phase: 'running' });
-    expect(follower.see(applied('b'))).toEqual({
+    const follower = followerOfMine();
+    expect(follower.see(applied('a'), 0)).toEqual({ phase: 'running' });
+    expect(follower.see(applied('b'), 0)).toEqual({
       phase: 'failed',
       why: `Superseded by a new version, ${digest('b')}, before all objects were healthy`,
     });
