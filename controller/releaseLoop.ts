@@ -4,7 +4,7 @@ import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
 import { conditionOf, hasUnexpectedError } from '../engine/status/conditions.ts';
-import { standingOf } from '../engine/waves/clusterWave.ts';
+import { waveStandingOf } from '../engine/waves/clusterWave.ts';
 import { ConnectionError } from '../kube/transport/errors.ts';
 import type { Reflector } from '../kube/watch/reflector.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
@@ -210,7 +210,7 @@ export class ReleaseLoop {
     const { stale } = this.#services;
     const release = this.#latest.of(key, this.#releases.get(key));
     const saysHealthy =
-      release !== undefined && isAssessed(release) && standingOf(release)?.isHealthy === true;
+      release !== undefined && isAssessed(release) && waveStandingOf(release)?.isHealthy === true;
     if (isUnhealthy && saysHealthy) stale.doubt(key, 'contradicted');
     else stale.health.changed(key);
   }

@@ -12,7 +12,8 @@ import {
   withOwnFlags,
 } from './otherTools.ts';
 import { rejectHelmForms } from './helmForms.ts';
-import { NOUNS, type Verb, VERBS } from './verbs.ts';
+import { NOUNS, VERBS } from './verbs.ts';
+import type { Verb } from './verbs/verb.ts';
 
 /** A command to run, or the words (of a verb, a noun, or none) whose help is requested. */
 export type FoundVerb = ParsedCommand | { help: readonly string[] };

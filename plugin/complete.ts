@@ -4,7 +4,7 @@ import { connectionFlagsBeside, type FlagName, FLAGS, type FlagSpec, readFlags }
 import type { Io } from './cli/io.ts';
 import { CliProblem } from '../client/base/problem.ts';
 import { commandLine, resolve, wordsAfter } from './commandLine.ts';
-import type { Verb } from './verbs.ts';
+import type { Verb } from './verbs/verb.ts';
 
 /** How long completion waits for the cluster (ms). */
 const PATIENCE_MS = 3000;

@@ -2,7 +2,8 @@ import { connectionFlagsBeside, FLAGS, type FlagSpec, type FlagName } from './cl
 import { textOf } from '../client/lines/text.ts';
 import { joinSections } from '../client/lines/page.ts';
 import { pad, wrap } from '../client/text/text.ts';
-import { NOUNS, type Verb, VERBS } from './verbs.ts';
+import { NOUNS, VERBS } from './verbs.ts';
+import type { Verb } from './verbs/verb.ts';
 
 /** The `--help` text of a command, of a noun such as `release`, or of the whole program if there are no words. */
 export function helpText(words: readonly string[], width: number): string {

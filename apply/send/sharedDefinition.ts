@@ -1,3 +1,5 @@
+// Several Releases can bring the same CRD in their charts. Applying an older one would remove fields from the objects of all of them.
+// So such a CRD is compared with the live one before it is sent. engine/drift/definitions.ts decides.
 import type { KubeObject } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import { decideDefinition, versionsServedAgain } from '../../engine/drift/definitions.ts';
@@ -11,7 +13,8 @@ import { liveOf, type SendOptions, type Sent } from '../object/object.ts';
 
 /**
  * What is sent for an object. Only a CRD that a chart shares with others costs a request.
- * @returns the body, or the live object if it stays as it is
+ * @param options `isGoingBack`: for a rollback or a pin; `wasApplied`: the Release has already applied the CRD for this render
+ * @returns the body to send; or, if the live CRD stays, the result that takes the place of an apply
  * @throws as applyObject
  */
 export async function asShared(
@@ -27,6 +30,8 @@ export async function asShared(
   const wanted = parseJson(body) as KubeObject;
   const decision = decideDefinition(wanted, live, { ...shared, isGoingBack, wasApplied });
   if ('apply' in decision) return canonicalJson(decision.apply);
+
+  // The live CRD stays. If this is a rollback of its owner, the earlier instances still need their versions.
   const { notice, isNewer } = decision;
   const notRestored = 'it stays as it is: its objects would lose fields';
   const isOwn = labelledOwner(live) === labelledOwner(wanted);

@@ -1,3 +1,7 @@
+// Hides values of Secrets in all that a command prints. It finds them in two ways:
+// - By their place. The source is rendered a second time with other text in place of the values: the *blind* render. A field in which the
+//   two renders differ is *tainted*, also if a template has encoded or cut the value.
+// - By their text, which also works in messages and in live objects.
 import { byKey, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { isSecretObject, withoutSecretValues } from '../../engine/source/secretObject.ts';
 import { maskPair, maskSecretObject, type Pair, type Taint, taintOf } from './mask.ts';
@@ -8,7 +12,7 @@ import { piecesOf } from '../../engine/source/secretForms.ts';
 export interface Known {
   /** Values of the Secrets that the source refers to. */
   secrets: readonly string[];
-  /** See LiveRender. */
+  /** Further values, which are only found by their text: those of stored versions, and of the Secrets among the objects. */
   listed?: readonly string[];
   /** The same render with other text in place of `secrets`; undefined if it could not be rendered: then all objects are hidden completely. */
   blind: { objects: readonly KubeObject[] } | undefined;
@@ -20,6 +24,7 @@ export interface Known {
 export class Secrecy {
   readonly #hasSecrets: boolean;
   readonly #values: ReadonlySet<string>;
+  /** For messages. */
   readonly #redaction: Redaction;
   /** Also finds the shorter parts of the values of the source. */
   readonly #inObjects: Redaction;
@@ -36,20 +41,28 @@ export class Secrecy {
     this.#source = source && byKey(source);
   }
 
-  /** Whether the name or namespace of the object comes from a Secret. */
+  /** Whether the name or namespace of the object comes from a Secret: the blind render then has it under another key. */
   hasSecretName(id: string): boolean {
     return this.#hasSecrets && this.#blind?.has(id) !== true;
   }
 
-  /** Hides secret values in the two states of an object. */
+  /**
+   * Hides secret values in the two states of an object.
+   * @param id its key. @param rendered the object in the render that is printed
+   */
   mask(id: string, pair: Pair, rendered: KubeObject): Pair {
     const source = this.#source === undefined ? rendered : this.#source.get(id);
-    const taint = source === undefined ? 'all' : this.#taintOf(id, source);
-    // Only a comparison with the blind render shows that a text is in the source itself.
-    const plain = this.#blind === undefined && this.#values.size > 0 ? identityOf(rendered) : source;
-    const isSecret = (text: string): boolean => this.#values.has(text) || this.#inObjects.isIn(text);
-    const masked = maskPair(pair, { taint, rendered: plain, isSecret });
+    const masked = maskPair(pair, {
+      taint: source === undefined ? 'all' : this.#taintOf(id, source),
+      rendered: this.#publicPartOf(source, rendered),
+      isSecret: (text) => this.#values.has(text) || this.#inObjects.isIn(text),
+    });
     return isSecretObject(rendered) ? maskSecretObject(masked, pair, rendered) : masked;
+  }
+
+  /** What stands in the source itself, and so may be shown even if it equals a secret value. Only a blind render can prove that. */
+  #publicPartOf(source: KubeObject | undefined, rendered: KubeObject): object | undefined {
+    return this.#blind === undefined && this.#values.size > 0 ? identityOf(rendered) : source;
   }
 
   /** Hides secret values in a text about objects, including the values of the objects themselves if they are Secrets. */

@@ -6,7 +6,7 @@ import {
   judgeClusterWave,
   newRenderOf,
   readWaveStrategy,
-  standingOf,
+  waveStandingOf,
 } from '../../engine/waves/clusterWave.ts';
 
 /** A Release with its place among the Releases of the same cluster. */
@@ -18,7 +18,7 @@ export interface RankedRelease {
 
 /** Sorts the Releases of one cluster by wave and finds for each one which others block it. */
 export function rankReleases(releases: readonly Release[], now: Date): RankedRelease[] {
-  const standings = releases.flatMap((release) => standingOf(release) ?? []);
+  const standings = releases.flatMap((release) => waveStandingOf(release) ?? []);
   return releases
     .map((release): RankedRelease => {
       const place = { ...readWaveStrategy(release), ...newRenderOf(release.spec, release.status ?? {}) };

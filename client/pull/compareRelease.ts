@@ -1,3 +1,4 @@
+// Compares one Release in the two commits of `diff`: its declaration, and what each commit renders for it.
 import { describe, keyOf, keyString, byKey, type KubeObject } from '../../api/object.ts';
 import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
@@ -7,13 +8,15 @@ import { keptBy } from '../../engine/objects/helmAnnotations.ts';
 import { fieldChanges } from '../compare/compare.ts';
 import type { Side } from './checkout.ts';
 import { type Declarations, type Declared, nameOf } from './declared.ts';
-import { asResult, type GitFiles, renderAlone, type Rendered } from './render.ts';
+import { renderAlone, type Rendered } from './render.ts';
 import type { Surroundings } from './surroundings.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { changedCiphertext, encryptedAmong, mayBeFromStandIn } from './ciphertext.ts';
 import { emptyRender, isEmptySoFar } from '../../engine/render/empty.ts';
 import { sameJson } from '../../engine/objects/value.ts';
+import type { GitFiles } from './gitFiles.ts';
+import { asResult } from './gitFiles.ts';
 
 /** How the declaration of an object of Convoy differs. */
 export interface DeclarationChange {
@@ -61,64 +64,67 @@ export function declarationChange(
   return { action: 'changed', settings: fieldChanges(was, would).map(({ path }) => path) };
 }
 
-/** Renders both sides. @param declared all of HEAD */
+/** Renders both sides, and says what a merge would do beyond changing objects. @param declared all of HEAD */
 export async function compareRelease(
   pair: Pair,
   declared: Declarations,
   around: Surroundings,
 ): Promise<Compared> {
-  const { key, base, head } = pair;
+  const { base, head } = pair;
+  const change = changeOfDeclaration(pair);
+  const only = (more: Partial<ReleaseChange>): Compared => ({ change: { ...change, ...more } });
+
+  const stays = base !== undefined && head === undefined ? whyAllStays(base, declared) : undefined;
+  if (stays !== undefined) return only({ notes: [stays] });
+  if (change.settings.some((path) => path.startsWith('/spec/clusterRef')))
+    return only({ error: 'spec.clusterRef cannot be changed: give the Release another name' });
+
+  const [before, after, ...notes] = await renderBoth(pair, around);
+  if (after instanceof Error) return only(failureOf(after, head));
+  if (before instanceof Error) {
+    const note = `the base cannot be rendered, so its objects are not known: ${before.message}`;
+    return { ...only({ notes: [...(after?.notes ?? []), note] }), after };
+  }
+  if (isEmptied(before, after) && head !== undefined && isEmptySoFar(head.release))
+    return only({ error: emptyRender([]).message });
+
+  const removal = removed(before, after, head?.release);
+  const all = [...(after?.notes ?? []), ...notes, ...notesOnLeftOut(before, after), ...removal.notes];
+  return { ...only({ notes: all }), before: removal.rest, after };
+}
+
+/** What is known without a render. */
+function changeOfDeclaration({ key, base, head }: Pair): ReleaseChange {
   const encrypted = base && head ? changedCiphertext(encryptedOf(base), encryptedOf(head)) : [];
-  const change = {
+  return {
     release: key,
     ...declarationChange(base?.release, head?.release),
     notes: [],
     ...(encrypted.length > 0 && { encrypted }),
   };
-  const stays = base !== undefined && head === undefined ? whyAllStays(base, declared) : undefined;
-  if (stays !== undefined) return { change: { ...change, notes: [stays] } };
-  if (change.settings.some((path) => path.startsWith('/spec/clusterRef')))
-    return {
-      change: { ...change, error: 'spec.clusterRef cannot be changed: give the Release another name' },
-    };
-  const [before, after, ...notes] = await renderBoth(pair, around);
-  const isChart = head !== undefined && contentTypeOf(head.release.spec) === 'helm';
-  if (
-    after instanceof Error &&
+}
+
+/** A render that fails is an error of HEAD, unless the stand-ins for its encrypted values may be the cause. */
+function failureOf(error: Error, head: State | undefined): Partial<ReleaseChange> {
+  const mayBeOurs =
     head?.release.spec.content?.decryption !== undefined &&
-    mayBeFromStandIn(after, encryptedOf(head), isChart)
-  )
-    return {
-      change: {
-        ...change,
-        isUnknown: true,
-        notes: [
-          `it cannot be rendered with stand-ins for its encrypted values, so its objects are not compared: ${after.message}`,
-        ],
-      },
-    };
-  if (after instanceof Error) return { change: { ...change, error: after.message } };
-  if (before instanceof Error) {
-    const note = `the base cannot be rendered, so its objects are not known: ${before.message}`;
-    return { change: { ...change, notes: [...(after?.notes ?? []), note] }, after };
-  }
-  const isEmptied =
-    (before?.objects.length ?? 0) > 0 && after?.objects.length === 0 && after.leftOut.length === 0;
-  if (isEmptied && head !== undefined && isEmptySoFar(head.release))
-    return { change: { ...change, error: emptyRender([]).message } };
-  if (
-    before !== undefined &&
-    after?.leftOut.some((one) => !before.leftOut.some((other) => sameJson(one, other))) === true
-  )
-    notes.push(
-      'objects of Argo CD or Flux change, but spec.content.leaveOut ignores them: edit their Releases instead',
-    );
-  const { rest, ...removal } = removed(before, after, head?.release);
-  return {
-    change: { ...change, notes: [...(after?.notes ?? []), ...notes, ...removal.notes] },
-    before: rest,
-    after,
-  };
+    mayBeFromStandIn(error, encryptedOf(head), contentTypeOf(head.release.spec) === 'helm');
+  if (!mayBeOurs) return { error: error.message };
+  const note = `it cannot be rendered with stand-ins for its encrypted values, so its objects are not compared: ${error.message}`;
+  return { isUnknown: true, notes: [note] };
+}
+
+function isEmptied(before: Rendered | undefined, after: Rendered | undefined): boolean {
+  return (before?.objects.length ?? 0) > 0 && after?.objects.length === 0 && after.leftOut.length === 0;
+}
+
+function notesOnLeftOut(before: Rendered | undefined, after: Rendered | undefined): string[] {
+  const isNew = (one: KubeObject): boolean => before?.leftOut.some((other) => sameJson(one, other)) === false;
+  return after?.leftOut.some(isNew) === true
+    ? [
+        'objects of Argo CD or Flux change, but spec.content.leaveOut ignores them: edit their Releases instead',
+      ]
+    : [];
 }
 
 function encryptedOf({ files }: State): TextFile[] {
@@ -143,6 +149,7 @@ async function renderBoth(
   return [...(await both(false)), 'the chart needs the cluster for an upgrade, so two installs are compared'];
 }
 
+/** Why the objects of a Release that HEAD has removed are not deleted; undefined if they are. */
 function whyAllStays({ release, set }: Declared, { others }: Declarations): string | undefined {
   const now = set && (others.get(nameOf(set)) as ReleaseSet | undefined);
   if (set !== undefined && now === undefined) return 'deleting a set leaves its Releases and their objects';

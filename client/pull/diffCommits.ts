@@ -21,8 +21,8 @@ import {
 import { type Declarations, type Declared, declarationsOf } from './declared.ts';
 import { EFFECTS } from './effects.ts';
 import { Logins } from './logins.ts';
-import { gitFilesOf } from './render.ts';
 import type { Surroundings } from './surroundings.ts';
+import { gitFilesOf } from './gitFiles.ts';
 
 /** What a pull request changes (docs/guides/git-hosts.md, "The diff of a pull request"). */
 export interface CommitsDiff {

@@ -3,8 +3,9 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { typeAt } from '../../source/survey/reads.ts';
 import type { Side } from './checkout.ts';
-import { asResult, gitFilesOf, renderAlone } from './render.ts';
+import { renderAlone } from './render.ts';
 import type { Surroundings } from './surroundings.ts';
+import { gitFilesOf, asResult } from './gitFiles.ts';
 
 /** The files with objects of Convoy that a parent reads, and what it renders; nothing if it applies them as they are. */
 export interface Made {

@@ -1,30 +1,20 @@
+// Renders a Release as one commit has it, so that `diff` can compare two commits without a cluster and without keys.
 import type { KubeObject } from '../../api/object.ts';
-import type { Content, Release, ReleaseStatus, Source } from '../../api/release.ts';
+import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
-import { RenderError } from '../../engine/objects/errors.ts';
 import { sameJson } from '../../engine/objects/value.ts';
-import { inlineVariablesOf, renderWithoutCluster } from '../../engine/render/offline.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
-import type { SourceFile, TextFile } from '../../engine/source/files.ts';
-import type { SourceTree } from '../../source/read/tree.ts';
-import { filesRead, type Reads, typeAt } from '../../source/survey/reads.ts';
+import type { SourceFile } from '../../engine/source/files.ts';
 import { fetchContent } from '../render/fetchContent.ts';
-import type { Side } from './checkout.ts';
-import { SubmoduleError } from './commit.ts';
 import { steadyObjects } from './random.ts';
 import type { Surroundings } from './surroundings.ts';
-import { readWithSubmodules } from './submodules.ts';
 import { encryptedAmong, hasNameless, withoutCiphertext } from './ciphertext.ts';
 import { mayBeEmpty } from '../../engine/render/empty.ts';
-
-/** The files that a Release reads from Git; undefined for a source of another kind. */
-export interface GitFiles {
-  own: SourceFile[] | undefined;
-  values: SourceFile[] | undefined;
-}
+import type { GitFiles } from './gitFiles.ts';
+import type { OfflineRender } from '../render/offline.ts';
+import type { PipelineInput } from '../render/pipeline.ts';
 
 export interface Rendered {
   /** Without their random values. */
@@ -32,57 +22,6 @@ export interface Rendered {
   /** What is not known without a cluster. */
   notes: string[];
   leftOut: KubeObject[];
-}
-
-const read = new WeakMap<Release, Partial<Record<Side, Promise<GitFiles | Error>>>>();
-
-export function asResult(error: unknown): Error {
-  if (error instanceof SourceError || error instanceof RenderError) return error;
-  throw error;
-}
-
-/** Reads them once. @returns the files, or why they cannot be read */
-export function gitFilesOf(release: Release, side: Side, around: Surroundings): Promise<GitFiles | Error> {
-  const known = read.getOrInsertComputed(release, () => ({}));
-  return (known[side] ??= readGitFiles(release, side, around).catch(asResult));
-}
-
-async function readGitFiles({ spec }: Release, side: Side, { checkout }: Surroundings): Promise<GitFiles> {
-  const { source, content = {} } = spec;
-  const { valuesSource, valuesFiles = [] } = content.helm ?? {};
-  const from = async (
-    one: Source | undefined,
-    use: (tree: SourceTree) => Promise<SourceFile[]>,
-  ): Promise<SourceFile[] | undefined> => {
-    const commit = await checkout.commitFor(one, side);
-    return (
-      commit &&
-      (await readWithSubmodules({ commit, url: one?.git?.url ?? '' }, { ...content, checkout }, use))
-    );
-  };
-  const [own, values] = await Promise.all([
-    from(source, (tree) =>
-      ownFiles(tree, { content, valuesFiles: valuesSource === undefined ? valuesFiles : [] }),
-    ),
-    from(valuesSource, (tree) => filesRead(tree, { valuesFiles })),
-  ]);
-  return { own, values };
-}
-
-/** @throws SourceError, RenderError */
-export async function ownFiles(tree: SourceTree, reads: Reads & { content: Content }): Promise<SourceFile[]> {
-  try {
-    return await filesRead(tree, reads);
-  } catch (error) {
-    const { content } = reads;
-    const type = content.type === 'auto' ? typeAt(tree, content.path ?? '.') : content.type;
-    if (!(error instanceof SourceError) || error instanceof SubmoduleError || type !== 'kustomize')
-      throw error;
-    // Only the slower steps of a render know what the plugins of a kustomization read.
-    const { Stage } = await import('../../source/kustomize/stage.ts');
-    const { ownPaths } = await Stage.of(tree, { content, bases: [], prepare: (file) => file });
-    return await tree.readWithPointers([...ownPaths]);
-  }
 }
 
 /** The status of a Release whose chart is installed. */
@@ -97,12 +36,35 @@ export async function renderAlone(
   files: GitFiles,
   { logins, isUpgrade = false }: Pick<Surroundings, 'logins'> & { isUpgrade?: boolean },
 ): Promise<Rendered> {
-  const { runPipeline } = await import('../render/pipeline.ts');
+  const { renderContentOffline } = await import('../render/offline.ts');
+  const { spec, input, own } = await fetchRest(given, files, logins);
+  const release = { ...given, spec, status: isUpgrade ? INSTALLED : {} };
+  const options = {
+    targetNamespace: spec.targetNamespace ?? given.metadata.namespace ?? '',
+    allowEmpty: mayBeEmpty(given) || hasNameless(encryptedAmong(files.own ?? [])),
+  };
+  const render = (): Promise<OfflineRender> => renderContentOffline(release, input, { standInsFor: own });
+  const first = await render();
+  // Only a chart has an `output`, and only a chart can have random values. A second render shows which they are.
+  const second = 'output' in first.occasion ? await render() : undefined;
+  const { objects: whole, leftOut } = first.objects(options);
+  const objects = second === undefined ? whole : steadyObjects(whole, second.objects(options).objects);
+  const hasRandomValues = !sameJson(whole, objects);
+  return { objects, leftOut, notes: [...first.notes, ...notesOnUnknown(given, first, hasRandomValues)] };
+}
+
+/** Fetches what is not in the commit, such as a chart from a registry, with the user's logins. */
+async function fetchRest(
+  given: Release,
+  files: GitFiles,
+  logins: Surroundings['logins'],
+): Promise<{ spec: Release['spec']; input: Omit<PipelineInput, 'variables'>; own: SourceFile[] }> {
   const { source, content: { decryption, ...content } = {} } = given.spec;
   const { valuesSource: _, ...helm } = content.helm ?? {};
   const [own, values] = [files.own, files.values].map(
     (some) => some && readable(some, decryption !== undefined),
   );
+  // Values that the commit has need not be fetched.
   const fetching = await logins.in({
     source,
     content: values === undefined ? content : { ...content, helm },
@@ -110,65 +72,40 @@ export async function renderAlone(
   const session = { client: logins.client, kubectlFlags: [] };
   const fetched = await fetchContent(session, { ...given, spec: { ...given.spec, ...fetching } }, own);
   const { spec } = fetched.release;
-  const release = withStandIns(
-    {
-      ...given,
-      spec: { ...spec, content: { ...spec.content, ...(content.helm && { helm: content.helm }) } },
-      status: isUpgrade ? INSTALLED : {},
-    },
-    (own ?? []).map((file) => manifestText(file.content)),
-  );
-  const parts = { ...fetched.parts, ...(values && { values: { files: values, archives: [] } }) };
-  const options = {
-    targetNamespace: spec.targetNamespace ?? given.metadata.namespace ?? '',
-    allowEmpty: mayBeEmpty(given) || hasNameless(encryptedAmong(files.own ?? [])),
-    guessed: new Set<string>(),
-  };
-  const objectsOf = ({ texts }: { texts: TextFile[] }): Omit<Rendered, 'notes'> =>
-    renderWithoutCluster(
-      texts,
-      withStandIns(
-        release,
-        texts.map(({ text }) => text),
-      ),
-      options,
-    );
-  const input = { ...fetched, parts, variables: inlineVariablesOf(release) };
-  const first = await runPipeline(release, input, {});
-  const second = 'output' in first.occasion ? await runPipeline(release, input, {}) : undefined;
-  const { objects: whole, leftOut } = objectsOf(first);
-  const objects = second === undefined ? whole : steadyObjects(whole, objectsOf(second).objects);
-  const missing = first.missingTypes.filter((type) => !isBuiltInGroup(type.split('/')[0] ?? ''));
-  const notes = Object.entries({
-    'valuesFrom is in the cluster, and counts as empty': helm.valuesFrom,
-    'variablesFrom is in the cluster: its variables stand as unknown-NAME': content.variablesFrom,
-    'values that SOPS has encrypted are compared by their ciphertext': decryption,
-    'values that differ with each render of the chart are not compared': sameJson(whole, objects)
-      ? undefined
-      : true,
-    [`the chart asks whether the cluster has ${firstLines(missing, 3).join(', ')}, which counts as no`]:
-      missing[0],
-  });
   return {
-    objects,
-    leftOut,
-    notes: [...first.notes, ...notes.flatMap(([note, cause]) => (cause === undefined ? [] : note))],
+    spec: { ...spec, content: { ...spec.content, ...(content.helm && { helm: content.helm }) } },
+    input: {
+      ...fetched,
+      parts: { ...fetched.parts, ...(values && { values: { files: values, archives: [] } }) },
+    },
+    own: own ?? [],
   };
 }
 
-const WITHOUT_DEFAULT = /\$\{#?(\w+)(?![\w=-]|:[=-])/g;
-
-/** Gives a value to the variables of these texts that only the cluster may have. */
-function withStandIns(release: Release, texts: readonly string[]): Release {
-  const { content = {} } = release.spec;
-  if (content.variablesFrom === undefined) return release;
-  const names = texts.flatMap((text) => Array.from(text.matchAll(WITHOUT_DEFAULT), ([, name = '']) => name));
-  const standIns = names.map((name) => [name, `unknown-${name.toLowerCase().replaceAll('_', '-')}`] as const);
-  const variables = { ...Object.fromEntries(standIns), ...content.variables };
-  return { ...release, spec: { ...release.spec, content: { ...content, variables } } };
+/** Says what only the cluster knows, and what stands in for it. */
+function notesOnUnknown(
+  { spec: { content = {} } }: Release,
+  made: OfflineRender,
+  hasRandomValues: boolean,
+): string[] {
+  const missing = made.missingTypes.filter((type) => !isBuiltInGroup(type.split('/')[0] ?? ''));
+  const notes: [applies: boolean, note: string][] = [
+    [content.helm?.valuesFrom !== undefined, 'valuesFrom is in the cluster, and counts as empty'],
+    [
+      content.variablesFrom !== undefined,
+      'variablesFrom is in the cluster: its variables stand as unknown-NAME',
+    ],
+    [content.decryption !== undefined, 'values that SOPS has encrypted are compared by their ciphertext'],
+    [hasRandomValues, 'values that differ with each render of the chart are not compared'],
+    [
+      missing.length > 0,
+      `the chart asks whether the cluster has ${firstLines(missing, 3).join(', ')}, which counts as no`,
+    ],
+  ];
+  return notes.flatMap(([applies, note]) => (applies ? note : []));
 }
 
-/** A Release that does not decrypt fails as it would on the cluster. */
+/** Puts stand-ins in place of encrypted values. A Release that does not decrypt fails as it would on the cluster. */
 function readable(files: readonly SourceFile[], decrypts: boolean): SourceFile[] {
   return Array.from(new Map(files.map((file) => [file.path, file])).values(), (file) =>
     decrypts && isEncrypted(file.content)

@@ -1,8 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import { OUTPUT_SECRET_TYPE, unpackRender } from '../../api/storedRender.ts';
 import { listChunks, readRender } from '../../apply/stored/renderSecrets.ts';
-import { maskedFlag, maskedValues } from '../../engine/render/chartValues.ts';
-import { masked } from '../../engine/render/job.ts';
+import { maskerOf } from '../../engine/render/chartValues.ts';
 import type { SourceArchive, SourceFile, TextFile } from '../../engine/source/files.ts';
 import type { FetchedVariables } from '../../engine/source/variables.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -11,6 +10,8 @@ import type { ChartContext } from '../../source/chart/build.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
 import { CliProblem } from '../base/problem.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
+import { masked, maskedVariables } from '../../engine/render/masked.ts';
+import type { PipelineInput } from './pipeline.ts';
 
 /** Files, and the Release whose `content` says what they are. */
 export interface Content {
@@ -59,26 +60,7 @@ export async function manifestsFor(
     context,
   );
   const blind = async (of = release, isForNotes = false): Promise<{ texts: readonly TextFile[] }> => {
-    const others = {
-      files,
-      archives,
-      parts: parts?.keys === undefined ? parts : { ...parts, keys: { ...parts.keys, isBlind: true } },
-      values: {
-        ...values,
-        texts: values.texts.map((text) => (values.secret.has(text) ? maskedValues(text) : text)),
-        flags: values.flags.map((one) =>
-          values.secret.has(one.flag) ? { ...one, flag: maskedFlag(one.flag) } : one,
-        ),
-      },
-      variables:
-        variables.values &&
-        new Map(
-          [...variables.values].map(([name, value]) => [
-            name,
-            variables.secret.has(name) ? masked(value) : value,
-          ]),
-        ),
-    };
+    const others = maskedInput({ files, archives, parts }, input);
     const { texts } = await runPipeline(of, others, { ...context, blind: made.occasion, isForNotes });
     return { texts };
   };
@@ -94,6 +76,24 @@ export async function manifestsFor(
     notes: made.notes,
     blind,
     chart: made.about && { title: made.about.title, looksUp: made.about.looksUp, notes },
+  };
+}
+
+/** The same input, with other text in place of all values from Secrets and from SOPS. */
+function maskedInput(
+  { parts, ...source }: Pick<PipelineInput, 'files' | 'archives' | 'parts'>,
+  { values, variables }: ContentInput,
+): PipelineInput {
+  const mask = maskerOf(values.secret);
+  return {
+    ...source,
+    parts: parts?.keys === undefined ? parts : { ...parts, keys: { ...parts.keys, isBlind: true } },
+    values: {
+      ...values,
+      texts: values.texts.map(mask.text),
+      flags: values.flags.map((one) => ({ ...one, flag: mask.flag(one.flag) })),
+    },
+    variables: variables.values && maskedVariables(variables.values, variables.secret),
   };
 }
 

@@ -16,7 +16,7 @@ import { KubeError } from '../../kube/transport/errors.ts';
 import { lastRunText, withHealthNow } from '../state/betweenCommands.ts';
 import { withoutController } from '../state/liveness.ts';
 import { runningRender } from '../state/waveStates.ts';
-import { readInventory, shownInventories } from './inventory.ts';
+import { readInventory, withInventory } from './inventory.ts';
 import { ruleSetsFor } from './ruleSets.ts';
 import type { Session } from './session.ts';
 import { storedValues } from '../../apply/stored/storedValues.ts';
@@ -25,7 +25,7 @@ import { Redaction } from '../../engine/source/redaction.ts';
 const AT_ONCE = 4;
 
 /** Objects of one type in one namespace. */
-export interface Place {
+export interface TypeScope {
   type: ApiResource;
   scope: { namespace?: string; labelSelector: string };
 }
@@ -47,8 +47,8 @@ export class HealthNow {
   }
 
   /** @returns the Release as it is to be shown, and where its objects are */
-  async of(release: Release): Promise<{ shown: Release; places: Place[] }> {
-    const unknown = (why: string): { shown: Release; places: Place[] } => ({
+  async of(release: Release): Promise<{ shown: Release; places: TypeScope[] }> {
+    const unknown = (why: string): { shown: Release; places: TypeScope[] } => ({
       shown: withoutController(release, `its health is not known: ${why}; ${lastRunText(release)}`),
       places: [],
     });
@@ -67,7 +67,7 @@ export class HealthNow {
   async #assess(
     release: Release,
     inventory: readonly InventoryEntry[],
-  ): Promise<{ shown: Release; places: Place[] }> {
+  ): Promise<{ shown: Release; places: TypeScope[] }> {
     const { rules: own = [], globalRuleSetSelector } = release.spec.healthAssessment ?? {};
     const { client } = this.#session;
     const sets = await (globalRuleSetSelector === undefined
@@ -91,9 +91,8 @@ export class HealthNow {
         }),
       ),
     );
-    const shown = withHealthNow(release, [...assessed.values()], now);
-    shownInventories.set(
-      shown,
+    const shown = withInventory(
+      withHealthNow(release, [...assessed.values()], now),
       inventory.map((entry) => assessed.get(entry) ?? entry),
     );
     return { shown, places: found.flatMap(({ place }) => place ?? []) };
@@ -110,7 +109,7 @@ export class HealthNow {
     release: Release,
     entries: readonly InventoryEntry[],
     rules: readonly Rule[],
-  ): Promise<{ healths: [InventoryEntry, Health][]; place?: Place }> {
+  ): Promise<{ healths: [InventoryEntry, Health][]; place?: TypeScope }> {
     const { client } = this.#session;
     const [{ group, version, kind, namespace }] = entries as [InventoryEntry];
     const all = (health: Health): [InventoryEntry, Health][] => entries.map((entry) => [entry, health]);

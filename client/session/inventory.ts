@@ -25,12 +25,19 @@ export type InventoryView = readonly InventoryEntry[] | { unreadable: string };
 /** Maximum number of ReleaseInventories to read for one Release; 10,000 objects need 20. */
 export const MAX_SHARDS = 100;
 
-/** For Releases whose health the plugin has assessed itself (healthNow.ts): their inventories with that health. */
-export const shownInventories = new WeakMap<Release, InventoryEntry[]>();
+/** A symbol, so that no output and no request contains it. */
+const ASSESSED = Symbol('assessed inventory');
+
+/** A Release whose health the plugin has assessed itself (healthNow.ts) carries its inventory with that health. */
+type Shown = Release & { [ASSESSED]?: InventoryEntry[] };
+
+export function withInventory(release: Release, entries: InventoryEntry[]): Shown {
+  return { ...release, [ASSESSED]: entries };
+}
 
 /** Reads the inventory of one Release. A missing permission is not an error, because most of a page works without it. */
-export async function readInventory(session: Session, release: Release): Promise<InventoryView> {
-  const shown = shownInventories.get(release);
+export async function readInventory(session: Session, release: Shown): Promise<InventoryView> {
+  const shown = release[ASSESSED];
   if (shown !== undefined) return shown;
   return await orUnreadable(async () => {
     const shards = Math.min(release.status?.inventory?.shards ?? 0, MAX_SHARDS);
@@ -62,10 +69,10 @@ export async function listInventories(
 }
 
 /** Groups inventory shards by Release. The name of a shard is `<uid of the Release>-<n>`. */
-export function byRelease(shards: Iterable<ReleaseInventory>): (release: Release) => InventoryEntry[] {
+export function byRelease(shards: Iterable<ReleaseInventory>): (release: Shown) => InventoryEntry[] {
   const byUid = Map.groupBy(shards, ({ metadata: { name } }) => name.slice(0, name.lastIndexOf('-')));
   const entries = new Map([...byUid].map(([uid, own]) => [uid, entriesOf(own.map(({ spec }) => spec))]));
-  return (release) => shownInventories.get(release) ?? entries.get(release.metadata.uid ?? '') ?? [];
+  return (release) => release[ASSESSED] ?? entries.get(release.metadata.uid ?? '') ?? [];
 }
 
 export async function orUnreadable<T>(read: () => Promise<T>): Promise<T | { unreadable: string }> {

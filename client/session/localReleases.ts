@@ -1,7 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
 import { withoutController } from '../state/liveness.ts';
-import type { HealthNow, Place } from './healthNow.ts';
+import type { HealthNow, TypeScope } from './healthNow.ts';
 import type { Session } from './session.ts';
 import { pause, systemClock } from '../../runtime/time/clock.ts';
 
@@ -75,7 +75,7 @@ export class LocalReleases {
     this.#options.changed();
   }
 
-  #watch(known: Known, { type, scope }: Place): void {
+  #watch(known: Known, { type, scope }: TypeScope): void {
     const id = JSON.stringify([known.release.metadata.uid, type.group, type.kind, scope]);
     if (this.#watches.has(id)) return;
     const refresh = (): void => this.#refresh(known);

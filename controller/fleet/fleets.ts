@@ -4,7 +4,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
 import type { SetSituation } from '../../engine/sets/situation.ts';
-import { currentRollout, type Observation, type Obstacle } from '../../engine/fleet/state/situation.ts';
+import { currentRollout, type Observation } from '../../engine/fleet/state/situation.ts';
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
 import { fleetMessage } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -18,10 +18,9 @@ import type { Services } from '../run/services.ts';
 import type { FleetCatalogue } from './catalogue.ts';
 import { syncCheckpoint } from './checkpoint.ts';
 import { MemberExpressions } from './expressions.ts';
-import { Freshness } from './freshness.ts';
 import { MemberRules } from './memberRules.ts';
-import { type Members, membersOf } from './members.ts';
-import { isWaiting, type Known, learn, refusalOf } from './known.ts';
+import { conflictOf, membersOf } from './members.ts';
+import { isWaiting, type Known, learn, nothingKnown, refusalOf } from './known.ts';
 import { Notifier } from '../base/notifier.ts';
 import { type SetsOfFleets, setViewOf } from './ofSet.ts';
 import { OwnWrites } from './ownWrites.ts';
@@ -33,7 +32,6 @@ import type { Promoting } from '../../engine/fleet/members/promotion.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Samples } from './samples.ts';
 import { signalValues } from './values.ts';
-import { Bell } from '../base/bell.ts';
 import { asLastSeen, awaitHealth } from './currentHealth.ts';
 import { makeWrites, MEMBER } from './writer.ts';
 import type { PrometheusServer } from './prometheus.ts';
@@ -66,7 +64,10 @@ type Seen = Pick<
   askedMs?: number;
 };
 
-/** Rolls versions out over Fleets. Each change of a Fleet, its members, actions or reports leads to a tick of the engine. */
+/**
+ * Rolls versions out over Fleets. Each change of a Fleet, its members, actions or reports leads to a tick of the engine.
+ * The other files of this folder do the work. This class connects them, and keeps the order of a tick in one place: see, decide, write.
+ */
 export class Fleets {
   readonly #services: Services;
   readonly #options: FleetsOptions;
@@ -377,15 +378,9 @@ export class Fleets {
   #knownOf(key: string, { metadata: { uid = '' } }: Fleet): Known {
     const known = this.#known.get(key);
     if (known?.uid === uid) return known;
-    const nowMs = performance.now();
-    const created: Known = {
-      ...{ uid, memory: new Map(), unstoredMs: 0, firstMs: nowMs, lastMs: nowMs, isBusy: true },
-      summarizedMs: -Infinity,
-      refused: new Map(),
+    const created: Known = nothingKnown(uid, {
+      now: this.#services.now(),
       wake: () => this.#loop.add(key),
-      freshness: new Freshness(() => created.wake()),
-      ticked: new Bell(),
-      view: { members: [], verdicts: undefined, tickedAt: this.#services.now() },
       written: new OwnWrites((kind, object) =>
         (kind === MEMBER
           ? created.source
@@ -394,7 +389,7 @@ export class Fleets {
             : this.#records.byKind.get(kind)
         )?.get(object),
       ),
-    };
+    });
     this.#known.set(key, created);
     return created;
   }
@@ -408,12 +403,4 @@ export class Fleets {
     if (fleet === undefined) return;
     this.#services.events.record({ regarding: fleet, type: 'Warning', reason, action: 'Check', message });
   }
-}
-
-function conflictOf({ spec }: Fleet, taken: Members['taken']): Obstacle | undefined {
-  const [first] = taken;
-  if (first === undefined) return undefined;
-  const more = taken.length === 1 ? '' : `, and ${taken.length - 1} more`;
-  const message = `${spec.members.kind} ${first.member} belongs to Fleet ${first.by}, which is older${more}: change the selector of one of them`;
-  return { reason: 'MemberConflict', message, isBlocking: false };
 }

@@ -3,8 +3,8 @@ import type { FleetView } from '../base/fleetMetrics.ts';
 import type { Memory } from '../../engine/fleet/evidence/memory.ts';
 import type { Obstacle, Write } from '../../engine/fleet/state/situation.ts';
 import type { Decision } from '../../engine/fleet/tick.ts';
-import type { Bell } from '../base/bell.ts';
-import type { Freshness } from './freshness.ts';
+import { Bell } from '../base/bell.ts';
+import { Freshness } from './freshness.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { Refusal } from './writer.ts';
 import type { MemberSource } from './source.ts';
@@ -65,4 +65,20 @@ export function refusalOf({ refused }: Known): Obstacle | undefined {
   if (first === undefined) return undefined;
   const more = refused.size === 1 ? '' : ` (and ${refused.size - 1} more members)`;
   return { reason: 'AccessDenied', message: `${first.message}${more}`, isBlocking: false };
+}
+
+/** What is known of a Fleet before its first tick. */
+export function nothingKnown(
+  uid: string,
+  { now, wake, written }: Pick<Known, 'wake' | 'written'> & { now: Date },
+): Known {
+  const nowMs = performance.now();
+  return {
+    ...{ uid, wake, written, memory: new Map(), unstoredMs: 0, firstMs: nowMs, lastMs: nowMs, isBusy: true },
+    summarizedMs: -Infinity,
+    refused: new Map(),
+    freshness: new Freshness(wake),
+    ticked: new Bell(),
+    view: { members: [], verdicts: undefined, tickedAt: now },
+  };
 }

@@ -6,6 +6,7 @@ import type { MemberExpressions } from './expressions.ts';
 import type { ByRule } from './memberRules.ts';
 import type { MemberSource } from './source.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
+import type { Obstacle } from '../../engine/fleet/state/situation.ts';
 
 interface MembersOptions {
   source: MemberSource;
@@ -70,4 +71,13 @@ export function membersOf(
     );
   }
   return members;
+}
+
+/** Says that an older Fleet has taken members. */
+export function conflictOf({ spec }: Fleet, taken: Members['taken']): Obstacle | undefined {
+  const [first] = taken;
+  if (first === undefined) return undefined;
+  const more = taken.length === 1 ? '' : `, and ${taken.length - 1} more`;
+  const message = `${spec.members.kind} ${first.member} belongs to Fleet ${first.by}, which is older${more}: change the selector of one of them`;
+  return { reason: 'MemberConflict', message, isBlocking: false };
 }

@@ -38,6 +38,8 @@ const STAGES = { preSync: 'PreSync', postSync: 'PostSync' } as const satisfies R
 /**
  * The lifecycle hooks of a Release in one reconcile (docs/reference/hooks.md, "Once for each sync"). Nothing blocks here: while a hook runs, the
  * reconcile ends with a Halt, and the Job of the hook triggers the next one.
+ *
+ * hookRunner.ts runs a hook, and engine/hooks/sync.ts decides. The phases stay in one class, because they all change one record.
  */
 export class LifecycleHooks {
   readonly #run: ReleaseRun;

@@ -8,8 +8,8 @@ import {
   judgeClusterWave,
   lowerThan,
   readWaveStrategy,
-  type Standing,
-  standingOf,
+  type WaveStanding,
+  waveStandingOf,
 } from '../../engine/waves/clusterWave.ts';
 import { lagsBehind } from '../../engine/waves/inputs.ts';
 
@@ -29,14 +29,14 @@ export type OrderNews = 'gate' | 'names';
  * change depends on the number of ranks and not on the number of Releases.
  */
 export class ClusterOrder {
-  readonly #standings = new Map<string, Standing>();
+  readonly #standings = new Map<string, WaveStanding>();
   readonly #ranks = new Map<string, Rank>();
   readonly #rankOf = new Map<string, Rank>();
   /** The lowest wave that has changed since the last call of `changes`. */
   #changedWave = Infinity;
 
   /** The state of all Releases that others may wait for. */
-  get standings(): Iterable<Standing> {
+  get standings(): Iterable<WaveStanding> {
     return this.#standings.values();
   }
 
@@ -69,7 +69,7 @@ export class ClusterOrder {
     });
   }
 
-  #setStanding(key: string, standing: Standing | undefined): boolean {
+  #setStanding(key: string, standing: WaveStanding | undefined): boolean {
     const before = this.#standings.get(key);
     if (isDeepStrictEqual(before, standing)) return false;
     if (standing === undefined) this.#standings.delete(key);
@@ -195,8 +195,8 @@ export class ClusterWaves {
 }
 
 /** A write closes gates at once, but opens them only when the watch shows it, and with it all earlier changes of other Releases. */
-function worseStanding(seen: Release, written: Release): Standing | undefined {
-  const [before, after] = [standingOf(seen), written === seen ? undefined : standingOf(written)];
+function worseStanding(seen: Release, written: Release): WaveStanding | undefined {
+  const [before, after] = [waveStandingOf(seen), written === seen ? undefined : waveStandingOf(written)];
   if (before === undefined || after === undefined) return before;
   const [isApplied, isHealthy] = [before.isApplied && after.isApplied, before.isHealthy && after.isHealthy];
   const isWorse = isApplied !== before.isApplied || isHealthy !== before.isHealthy;

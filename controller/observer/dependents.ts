@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Release } from '../../api/release.ts';
-import { standingOf } from '../../engine/waves/clusterWave.ts';
+import { waveStandingOf } from '../../engine/waves/clusterWave.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { Uses } from '../base/uses.ts';
 import { storeKey } from '../../api/object.ts';
@@ -12,7 +12,7 @@ export function watchDependencies(releases: Reflector<Release>, wake: (release: 
   const waiting = new Uses();
   const changed = (release: Release): void => waiting.usersOf(storeKey(release)).forEach((key) => wake(key));
   const facts = (release: Release): unknown => [
-    standingOf(release),
+    waveStandingOf(release),
     inputStandingOf(release),
     isRolledBack(release),
     release.metadata.generation,

@@ -57,6 +57,8 @@ export interface ReleaseObjects {
 /**
  * Watches the objects that Releases have applied on one cluster, with one watch per type and only a few fields of each object in
  * memory. It tracks which objects need an apply and how healthy each is, and wakes a Release if one of its objects changes.
+ *
+ * Watches, polls, rights and the state of an object have their own classes. This one passes each event between them, which a split would hide.
  */
 export class Observer {
   readonly #options: ObserverOptions;
@@ -217,9 +219,9 @@ export class Observer {
     const tracked = this.#objects.find(keyString(key), release);
     if (tracked === undefined) return false;
     tracked.apiVersion = object.apiVersion;
-    if (tracked.stableMs !== stableMs) {
-      tracked.stableMs = stableMs;
-      this.#report(tracked, tracked.settle(this.#now()));
+    if (tracked.health.stableMs !== stableMs) {
+      tracked.health.stableMs = stableMs;
+      this.#report(tracked, tracked.health.settle(this.#now()));
     }
     return true;
   }
@@ -231,7 +233,7 @@ export class Observer {
   ): Promise<void> {
     const { apiVersion } = object;
     const tracked = new TrackedObject({ key, release, apiVersion }, health && ofRecord(health));
-    tracked.stableMs = stableMs;
+    tracked.health.stableMs = stableMs;
     this.#objects.add(tracked);
     const live = this.#watches.of(key, apiVersion)?.get(key);
     if (live !== undefined) tracked.seen(await this.#shownTo(tracked, live), this.#now());
@@ -326,7 +328,7 @@ export class Observer {
   }
 
   #recheckLater(tracked: TrackedObject): void {
-    const { recheckAt } = tracked;
+    const { recheckAt } = tracked.health;
     if (recheckAt !== undefined) this.#rechecks.add(idOf(tracked), Math.max(1, recheckAt - this.#now()));
     this.#polls.plan(idOf(tracked), tracked);
   }
@@ -350,12 +352,12 @@ export class Observer {
   #recheck(id: string): void {
     const [release = '', key = ''] = id.split(/ (.*)/s);
     const tracked = this.#objects.find(key, release);
-    if (tracked?.recheckAt === undefined) return;
-    if (tracked.recheckAt > this.#now()) {
+    if (tracked?.health.recheckAt === undefined) return;
+    if (tracked.health.recheckAt > this.#now()) {
       this.#recheckLater(tracked);
       return;
     }
-    const change = tracked.confirmPending(this.#now());
+    const change = tracked.health.confirmPending(this.#now());
     if (change === undefined) void this.#refresh(tracked);
     else this.#report(tracked, change);
   }

@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { HealthState } from '../../api/healthRules.ts';
 import type { ObjectKey, KubeObject } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
-import { type Assessment, NOT_THERE, notStableYet } from '../../engine/health/assessment.ts';
+import { NOT_THERE } from '../../engine/health/assessment.ts';
 import type { JobEnd } from '../../engine/health/workloads.ts';
 import type { ObjectHealth } from '../../engine/waves/gate.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 import { Losses } from './losses.ts';
 import { markOf, type Observed } from './observed.ts';
+import { TimedHealth } from './timedHealth.ts';
 
 /** What a change of an object means to its Release, the most urgent first. */
 export type ObjectChange = 'drift' | 'state' | 'message';
@@ -40,39 +40,26 @@ interface Seen {
   pods?: Observed['pods'];
 }
 
-/**
- * If a status may be older than the last apply, Healthy is accepted after this time without an event, because the controller of
- * the object may not have reconciled it yet.
- */
-const CONFIRMED_AFTER_MS = 2_000;
-const UNCONFIRMED = 'applied; its controller may not have looked at it yet';
-const UNNOTICED = 'its controller may not have noticed the change of its workload yet';
 /** Stands for the resourceVersion of an object that does not exist. */
 const GONE_VERSION = 'gone';
 
 /**
  * The state of one object that a Release applies: what was sent, what the API server answered, and what has changed since.
  * All times are in milliseconds since the epoch.
+ *
+ * It stays one class, because each event has to update what was sent and what was seen together.
  */
 export class TrackedObject {
   readonly key: ObjectKey;
   readonly release: string;
   /** The apiVersion that it is applied in, and whose fields its health is assessed from. */
   apiVersion: string;
-  /** How long it has to be Healthy before it counts as such. */
-  stableMs = 0;
-  /** Since when it is assessed as Healthy, while it does not count as such yet. */
-  #healthySince: number | undefined;
+  readonly health: TimedHealth;
   #sent: SentApply | undefined;
   #uncorrected: { digest: string; drift: string } | undefined;
   /** The state right after the last apply, which drift is measured against. */
   #baseline: { uid: string; mark: string } | undefined;
   #seen: Seen | undefined;
-  #health: ObjectHealth | undefined;
-  #recheckAt: number | undefined;
-  #distrustedUntil = 0;
-  /** A Healthy assessment that is not confirmed yet. */
-  #pending: Assessment | undefined;
   /** The difference to the render that the last dry run found. */
   #difference: { text: string; at: string } | undefined;
   readonly #losses = new Losses();
@@ -93,7 +80,7 @@ export class TrackedObject {
     this.key = key;
     this.release = release;
     this.apiVersion = apiVersion;
-    this.#health = health;
+    this.health = new TimedHealth(health);
   }
 
   /** Number of applies so far. An answer that was requested before the latest apply is stale. */
@@ -169,7 +156,7 @@ export class TrackedObject {
 
   /** True if it was last seen in any state but Healthy. */
   get isUnhealthy(): boolean {
-    return this.#health !== undefined && this.#health.state !== 'Healthy';
+    return (this.health.current?.state ?? 'Healthy') !== 'Healthy';
   }
 
   /** True if nothing but its health can be news: it is as it was applied, and neither ends nor has ended. */
@@ -206,11 +193,6 @@ export class TrackedObject {
     return this.#difference?.text;
   }
 
-  /** When its health may change without an event, for example by a timeout. */
-  get recheckAt(): number | undefined {
-    return this.#recheckAt;
-  }
-
   get wasOnce(): boolean {
     return this.#sent?.isOnce === true;
   }
@@ -222,7 +204,7 @@ export class TrackedObject {
 
   /** Its health for a render; undefined if it was not applied for that render. */
   healthFor(renderRef: string): ObjectHealth | undefined {
-    return this.#sent?.renderRef === renderRef ? this.#health : undefined;
+    return this.#sent?.renderRef === renderRef ? this.health.current : undefined;
   }
 
   /** True if an apply of this body would change nothing: it was the last one sent, and no applied field has changed since. */
@@ -321,7 +303,7 @@ export class TrackedObject {
     this.#ended = observed.ended;
     this.#judgedBy = observed.judgedBy;
     const isUnchanged = before?.uid === uid && before.resourceVersion === resourceVersion && !before.isGone;
-    this.#setHealthAfterApply(observed.assessment, isUnchanged, now);
+    this.health.setAfterApply(observed.assessment, isUnchanged, now);
     return undefined;
   }
 
@@ -341,7 +323,7 @@ export class TrackedObject {
     this.#ended = observed.ended;
     this.#judgedBy = observed.judgedBy;
     return this.#changeToReport(
-      this.#setHealth(observed.assessment, now) ?? (hasOtherPods ? 'message' : undefined),
+      this.health.set(observed.assessment, now) ?? (hasOtherPods ? 'message' : undefined),
     );
   }
 
@@ -363,25 +345,12 @@ export class TrackedObject {
       isGone: true,
     };
     this.#owner = '';
-    return this.#changeToReport(this.#setHealth({ state: 'Progressing', message: NOT_THERE }, now));
-  }
-
-  /** Accepts a Healthy that was waiting for confirmation. @returns undefined if the object has to be read again instead */
-  confirmPending(now: number): ObjectChange | undefined {
-    return this.#pending === undefined ? undefined : this.#setHealth(this.#pending, now);
-  }
-
-  /** Decides again whether it has been Healthy for long enough. */
-  settle(now: number): ObjectChange | undefined {
-    return this.#healthySince === undefined ? undefined : this.confirmPending(now);
+    return this.#changeToReport(this.health.set({ state: 'Progressing', message: NOT_THERE }, now));
   }
 
   /** Makes it Progressing until this time, since its status may be about the workload as it was before. */
   distrust(until: number, now: number): ObjectChange | undefined {
-    if (until <= Math.max(now, this.#distrustedUntil)) return undefined;
-    this.#distrustedUntil = until;
-    if (this.#health === undefined || this.#health.state === 'Progressing') return undefined;
-    return this.#changeToReport(this.#setHealth(this.#health, now));
+    return this.health.distrust(until, now) ? this.#changeToReport(this.health.repeat(now)) : undefined;
   }
 
   #endSending(): void {
@@ -415,38 +384,6 @@ export class TrackedObject {
     if (seen === undefined || baseline === undefined || seen.isGone) return true;
     return seen.uid !== baseline.uid || (this.#sent?.isOnce !== true && seen.mark !== baseline.mark);
   }
-
-  /** A status without an observedGeneration may be older than the apply, so its Healthy has to be confirmed. */
-  #setHealthAfterApply(assessment: Assessment, isUnchanged: boolean, now: number): void {
-    const isSure = isUnchanged || assessment.state !== 'Healthy' || assessment.unconfirmed !== true;
-    if (isSure) {
-      this.#setHealth(assessment, now);
-      return;
-    }
-    this.#setHealth({ state: 'Progressing', message: UNCONFIRMED, recheckAfterMs: CONFIRMED_AFTER_MS }, now);
-    this.#pending = assessment;
-  }
-
-  #setHealth(assessment: Assessment, now: number): 'state' | 'message' | undefined {
-    if (now < this.#distrustedUntil && assessment.state !== 'Progressing')
-      return this.#setHealth(
-        { state: 'Progressing', message: UNNOTICED, recheckAfterMs: this.#distrustedUntil - now },
-        now,
-      );
-    const before = this.#health;
-    const isRecovering = assessment.state === 'Healthy' && before?.state !== 'Healthy';
-    const healthySince = this.#healthySince ?? now;
-    const leftMs = isRecovering ? healthySince + this.stableMs - now : 0;
-    this.#healthySince = leftMs > 0 ? healthySince : undefined;
-    this.#pending = leftMs > 0 ? assessment : undefined;
-    const { state, message, recheckAfterMs } = leftMs > 0 ? notStableYet(this.stableMs, leftMs) : assessment;
-    this.#recheckAt = recheckAfterMs === undefined ? undefined : now + recheckAfterMs;
-    const isSameState = before?.state === state;
-    const since = isSameState ? before.since : now;
-    this.#health = { state, message, since, ...unhealthyBefore(state, since, before) };
-    if (!isSameState) return 'state';
-    return before.message === message ? undefined : 'message';
-  }
 }
 
 function seenOf({ metadata, mark, pods, isUndone }: Observed): Seen {
@@ -464,15 +401,4 @@ function seenOf({ metadata, mark, pods, isUndone }: Observed): Seen {
 
 function versionOf({ isGone, resourceVersion }: Seen): string {
   return isGone ? GONE_VERSION : resourceVersion;
-}
-
-/** A loss of health is timed from its start, even if the state has changed since, for example from Progressing to Degraded. */
-function unhealthyBefore(
-  state: HealthState,
-  since: number,
-  before: ObjectHealth | undefined,
-): { unhealthySince?: number } {
-  if (state === 'Healthy' || before === undefined || before.state === 'Healthy') return {};
-  const unhealthySince = before.unhealthySince ?? before.since;
-  return unhealthySince < since ? { unhealthySince } : {};
 }

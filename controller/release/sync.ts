@@ -12,7 +12,7 @@ import { makeRoomFor } from './rendering/room.ts';
 import { waitForOthers } from './steps/wait.ts';
 import {
   type Prepared,
-  type Step,
+  type PreparingStep,
   openAttempt,
   storeBeforeHooks,
   runPreSyncHooks,
@@ -58,7 +58,11 @@ export async function sync(rolling: Rolling, decided: Decided): Promise<Synced> 
 }
 
 /** Runs steps in their order, each with the findings of those before it, until one throws or returns a `stop`. */
-async function untilStopped(rolling: Rolling, decided: Decided, steps: readonly Step[]): Promise<Prepared> {
+async function untilStopped(
+  rolling: Rolling,
+  decided: Decided,
+  steps: readonly PreparingStep[],
+): Promise<Prepared> {
   let found: Prepared = { ...decided, attempt: rolling.attempt };
   try {
     for (const step of steps) if (found.stop === undefined) found = merged(found, await step(rolling, found));

@@ -8,7 +8,7 @@ import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
 import { Sandboxes } from '../../runtime/sandbox/sandboxes.ts';
 import { renderFailed } from '../base/halt.ts';
 import {
-  type Step,
+  type SandboxCall,
   doWork,
   type Failed,
   type PackedResult,
@@ -41,7 +41,7 @@ const SMALL_IDLE = { idleMs: 15_000, lingerMs: 105_000 };
 /** Short, so that its memory is free for the apply that follows. */
 const LARGE_IDLE_MS = 1_000;
 
-type ProgramWork = (SourceWork | Step) & { budget: Budget };
+type ProgramWork = (SourceWork | SandboxCall) & { budget: Budget };
 
 /**
  * Renders sources and reads stored renders in sandboxes (docs/operation/scaling.md, "Size"): several small ones, and one for what needs more
@@ -147,7 +147,7 @@ export class RenderSandboxes {
     throw renderFailed(message, { resume: error.limit === 'memory' ? 'change' : 'retry' });
   }
 
-  async #withPrograms<Result extends object>(work: SourceWork | Step, of: WorkOf): Promise<Result> {
+  async #withPrograms<Result extends object>(work: SourceWork | SandboxCall, of: WorkOf): Promise<Result> {
     const budget = this.#budget;
     if (this.#trusted) return resultOf((await doWork({ ...work, budget }, of.signal)) as Result | Failed);
     try {
@@ -177,7 +177,7 @@ export class RenderSandboxes {
   }
 }
 
-function withDataKeys<Given extends SourceWork | Step, Result>(
+function withDataKeys<Given extends SourceWork | SandboxCall, Result>(
   work: Given,
   run: (sent: Given) => Promise<Result>,
 ): Promise<Result> {

@@ -58,7 +58,7 @@ export type StepName = keyof typeof STEPS;
 export type InputOf<Name extends StepName> = Parameters<(typeof STEPS)[Name]>[0];
 export type OutputOf<Name extends StepName> = Awaited<ReturnType<(typeof STEPS)[Name]>>;
 
-export interface Step {
+export interface SandboxCall {
   step: StepName;
   input: unknown;
 }
@@ -89,7 +89,7 @@ export type Failed =
   | { unreadableSource: string; retryable: boolean }
   | { unreadableRender: string; why: string; isTooLarge: boolean };
 
-export type Work = (SourceWork | StoredWork | Step) & { budget?: Budget };
+export type Work = (SourceWork | StoredWork | SandboxCall) & { budget?: Budget };
 
 /** @param signal ends a running program */
 export async function doWork(work: Work, signal = NEVER): Promise<unknown> {
@@ -101,11 +101,11 @@ export async function doWork(work: Work, signal = NEVER): Promise<unknown> {
 }
 
 /** A render has its keys beside its source, and the steps of a chart have them in it. */
-export function keysIn(work: SourceWork | Step): Keys | undefined {
+export function keysIn(work: SourceWork | SandboxCall): Keys | undefined {
   return 'render' in work ? work.keys : (work.input as { source?: ChartParts }).source?.keys;
 }
 
-export function withKeys<Given extends SourceWork | Step>(work: Given, keys: Keys): Given {
+export function withKeys<Given extends SourceWork | SandboxCall>(work: Given, keys: Keys): Given {
   if ('render' in work) return { ...work, keys };
   const input = work.input as { source: ChartParts };
   return { ...work, input: { ...input, source: { ...input.source, keys } } };

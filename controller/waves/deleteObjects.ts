@@ -11,8 +11,9 @@ import { type DeletionWave, isRelease, planDeletion } from '../../engine/plan/de
 import { unprunedLines, unprunedOf } from '../../engine/status/unpruned.ts';
 import { isConfirmed } from '../../engine/prune/confirmation.ts';
 import { report } from '../run/report.ts';
-import { Deleter, type DeletionOptions, type Obstacle } from './deleter.ts';
+import { Deleter, type DeletionOptions } from './deleter.ts';
 import type { DeletionRun } from './deletionScope.ts';
+import type { Obstacle } from './deleteRequests.ts';
 
 /**
  * Deletes objects in delete waves, and in each wave in the reverse order of the stages (docs/reference/deletion.md, "Prune and deletion"). The

@@ -1,39 +1,20 @@
-import pMap from 'p-map';
-import { TAKEN_BACK } from '../../api/annotations.ts';
+// Deletes objects of a Release: for a prune, a purge, or the deletion of the Release itself (docs/reference/deletion.md).
 import type { InventoryEntry } from '../../api/inventory.ts';
-import { describe, keyString, type ObjectKey, storeKey } from '../../api/object.ts';
-import { type ApplyError, applyErrorLines, applyErrorOf } from '../../apply/object/applyError.ts';
-import { CONCURRENCY, partition } from '../../apply/cluster/cluster.ts';
+import { keyString, storeKey } from '../../api/object.ts';
+import { partition } from '../../apply/cluster/cluster.ts';
 import { decideDeletions, decideEachAlone } from '../../apply/delete/decide.ts';
 import type { DeletionDecision, DeletionScope } from '../../apply/delete/scope.ts';
 import { markPasswords } from '../../apply/delete/marks.ts';
-import { freeClaims } from '../../apply/delete/mountedClaims.ts';
-import { awaitChange, awaitGone, blockers } from '../../apply/live/awaitDeletion.ts';
 import { awaitEndOfWait } from '../../apply/live/awaitWaits.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import type { Deletable } from '../../apply/live/liveObjects.ts';
-import { type DeletionStage, isRelease } from '../../engine/plan/deletion.ts';
+import type { DeletionStage } from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
 import { type Decision, type Verdict, waitBeside, type Waiting } from '../../engine/prune/verdict.ts';
-import { isConflict, isForbidden, unless, unlessGone } from '../../kube/transport/errors.ts';
-import { waitsToEnd } from '../observer/heirs.ts';
-import { report } from '../run/report.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { type DeletionRun, keptBeside, type Removed, scopeOf } from './deletionScope.ts';
-
-/** Why objects are deleted. */
-type DeletionCause =
-  /** The source no longer has them. */
-  | 'Prune'
-  /** Their purge-order is reached. */
-  | 'Purge'
-  /** The Release is deleted. */
-  | 'Delete';
-
-const LEFT_BEHIND: Readonly<Record<DeletionCause, string>> = {
-  Prune: 'is no longer in the source, but left',
-  Purge: 'is to be purged, but left',
-  Delete: 'is left behind',
-};
+import { type DeletionCause, DeletionRecord } from './deletionRecord.ts';
+import { DeleteRequests, type Obstacle } from './deleteRequests.ts';
 
 export interface DeletionOptions extends Removed {
   cause: DeletionCause;
@@ -43,36 +24,24 @@ export interface DeletionOptions extends Removed {
   decide?: () => Decision;
 }
 
-/** What blocks a deletion. */
-export interface Obstacle {
-  message: string;
-  /** `event`: a watch reports when it is deleted; `retry`: nothing reports it, so the deletion is retried. */
-  resume: 'event' | 'retry';
-  /** When to look again at the latest, in milliseconds since the epoch. */
-  dueAt?: number | undefined;
-  /** The deleting identity lacks a right. */
-  isDenied?: boolean;
-  /** Missing rights are all that blocks. */
-  isOnlyDenied?: boolean;
-  /** Nothing has failed. */
-  isWaiting?: boolean;
-  /** Retrying cannot help. */
-  isForGood?: boolean;
-}
-
-type Blocked = Extract<DeletionDecision, { action: 'wait' }>;
-
-/** The steps of one deletion. Each keeps the inventory up to date. */
+/**
+ * The steps of one deletion, which deleteObjects.ts calls in their order. An object passes two checks before its request is sent:
+ * 1. `holdBack` asks `decide` whether other Releases, workloads or a grace hold it. It then waits, or is left for good.
+ * 2. `decideDeletions` reads the live object, and checks that it is still ours and takes nothing with it that must stay.
+ *
+ * Each step keeps the inventory up to date, and returns what blocks it.
+ */
 export class Deleter {
   readonly #run: DeletionRun;
   readonly #options: DeletionOptions;
+  readonly #record: DeletionRecord;
+  readonly #requests: DeleteRequests;
+  /** The objects of the Release that are not part of this deletion. */
   readonly #kept: readonly InventoryEntry[];
   readonly #waiting = new Map<InventoryEntry, Waiting>();
   #verdicts: Decision['verdicts'] = new Map();
   /** The passwords that are marked, as JSON. */
   readonly #marked = new Set<string>();
-  /** Objects that are kept on purpose. */
-  readonly #left: ObjectKey[] = [];
   /** Objects that are decided again at the end; undefined from then on. */
   #putOff: Set<InventoryEntry> | undefined = new Set();
 
@@ -80,6 +49,8 @@ export class Deleter {
     this.#run = run;
     this.#options = options;
     this.#kept = keptBeside(options);
+    this.#record = new DeletionRecord(run, options);
+    this.#requests = new DeleteRequests(run, this.#record, { ...options, scope: () => this.scope() });
   }
 
   /** The objects that do not go now. */
@@ -97,21 +68,40 @@ export class Deleter {
     if (decide === undefined || entries.length === 0) return [...entries];
     const { verdicts, passwords } = decide();
     this.#verdicts = verdicts;
-    const verdictOf = (entry: InventoryEntry): Verdict => verdicts.get(keyString(entry)) ?? { is: 'go' };
+    const free = await this.#holdByVerdict(entries);
+    const going = await this.#holdBesideWaiting(free);
+    for (const entry of going) if (entry.handedOver === true) inventory.waits(entry, undefined);
+    await this.#markPasswords(passwords);
+    return going;
+  }
+
+  /** @returns the objects that may go */
+  async #holdByVerdict(entries: readonly InventoryEntry[]): Promise<InventoryEntry[]> {
+    const verdictOf = (entry: InventoryEntry): Verdict =>
+      this.#verdicts.get(keyString(entry)) ?? { is: 'go' };
     const [free, held] = partition(entries, (entry) => verdictOf(entry).is === 'go');
     await this.#hold(held, verdictOf);
+    return free;
+  }
+
+  /** Holds the objects whose deletion would take a waiting one along, such as its Namespace. @returns the others */
+  async #holdBesideWaiting(entries: readonly InventoryEntry[]): Promise<InventoryEntry[]> {
     const { waiting } = this;
-    const beside = new Map(free.map((entry) => [entry, waitBeside(entry, waiting)]));
-    const [going, tied] = partition(free, (entry) => beside.get(entry) === undefined);
+    const beside = new Map(entries.map((entry) => [entry, waitBeside(entry, waiting)]));
+    const [going, tied] = partition(entries, (entry) => beside.get(entry) === undefined);
     await this.#hold(tied, (entry) => {
       const wait = beside.get(entry);
       return wait === undefined ? { is: 'go' } : { is: 'wait', wait, graceFrom: entry.leaving?.graceFrom };
     });
-    for (const entry of going) if (entry.handedOver === true) inventory.waits(entry, undefined);
+    return going;
+  }
+
+  /** Notes on each Secret which claims it belongs to, so that this is still known when the Release is gone. */
+  async #markPasswords(passwords: Decision['passwords']): Promise<void> {
+    const { inventory } = this.#options;
     const unmarked = passwords.filter((one) => !this.#marked.has(JSON.stringify(one)));
     await markPasswords(this.#run.services.target, unmarked, (key) => inventory.get(key) !== undefined);
     for (const one of unmarked) this.#marked.add(JSON.stringify(one));
-    return going;
   }
 
   /** Reconciles the Release when a live object changes that something waits for. */
@@ -124,6 +114,7 @@ export class Deleter {
       );
   }
 
+  /** Records for each object that it waits or is left. One that is gone, or has moved to another Release, is forgotten. */
   async #hold(
     entries: readonly InventoryEntry[],
     verdictOf: (entry: InventoryEntry) => Verdict,
@@ -133,18 +124,19 @@ export class Deleter {
     for (const decision of await decideEachAlone(this.scope(), entries)) {
       const { entry, action } = decision;
       const verdict = action === 'leave' ? ({ is: action, why: decision.why } as const) : verdictOf(entry);
-      if (action === 'gone' || action === 'moved') this.#drop(entry);
+      if (action === 'gone' || action === 'moved') this.#record.drop(entry);
       else if (verdict.is === 'leave') {
-        this.#leave(entry, verdict.why);
+        this.#record.leave(entry, verdict.why);
         if (action !== 'leave' || entry.leaving?.wait !== undefined) inventory.givenUp(entry);
       } else if (verdict.is === 'wait') {
-        if (verdict.wait.for === 'Handover') this.#reportLeft(entry, verdict.wait.why);
+        if (verdict.wait.for === 'Handover') this.#record.reportLeft(entry, verdict.wait.why);
         inventory.waits(entry, verdict.wait, verdict.graceFrom);
         this.#waiting.set(entry, verdict);
       }
     }
   }
 
+  /** Deletes the objects of one stage. If a silent webhook of the Release blocks that, deletes the webhook and tries again. */
   async deleteStage(stage: DeletionStage<InventoryEntry>): Promise<Obstacle | undefined> {
     const obstacle = await this.#deleteByRank(stage);
     return obstacle !== undefined && (await this.#deleteOwnWebhooks(obstacle))
@@ -154,7 +146,7 @@ export class Deleter {
 
   /** Deletes objects that their Namespace would take along anyway, which it still does if a right is missing. */
   async deleteAhead(targets: readonly Deletable[]): Promise<Obstacle | undefined> {
-    const obstacle = await this.#deleteTargets(targets, []);
+    const obstacle = await this.#requests.deleteAll(targets, []);
     return obstacle?.isOnlyDenied === true ? undefined : obstacle;
   }
 
@@ -162,10 +154,10 @@ export class Deleter {
   async deleteRights(entries: readonly InventoryEntry[]): Promise<Obstacle | undefined> {
     for (const entry of entries) {
       const decisions = await this.#decide([entry]).catch(unless(isForbidden));
-      const obstacle = decisions && (await this.#deleteAll(decisions));
+      const obstacle = decisions && (await this.#requests.carryOut(decisions));
       if (obstacle !== undefined && obstacle.isOnlyDenied !== true) return obstacle;
       if (decisions === undefined || obstacle !== undefined)
-        this.#leave(
+        this.#record.leave(
           entry,
           'it is among the rights of this Release, and those that remain do not allow deleting it – delete it yourself',
         );
@@ -177,12 +169,12 @@ export class Deleter {
   async deletePutOff(): Promise<Obstacle | undefined> {
     const putOff = [...(this.#putOff ?? [])];
     this.#putOff = undefined;
-    return putOff.length === 0 ? undefined : await this.#deleteAll(await this.#decide(putOff));
+    return putOff.length === 0 ? undefined : await this.#requests.carryOut(await this.#decide(putOff));
   }
 
   /** Comes last: if a deletion is interrupted, the inventory still knows why a Namespace stays. */
   forgetLeft(): void {
-    for (const key of this.#left) this.#drop(key);
+    for (const key of this.#record.left) this.#record.drop(key);
   }
 
   /**
@@ -205,61 +197,27 @@ export class Deleter {
       const { key, resource } = decision.target;
       const configuration = await services.target.client.get(resource, key, { signal });
       if (!webhooksOf(configuration).some((name) => silent.includes(name))) continue;
-      await this.#delete(decision.target);
+      await this.#requests.send(decision.target);
       isAny = true;
     }
     return isAny;
   }
 
+  /** Objects of a higher rank are gone before the others are deleted. */
   async #deleteByRank({ entries }: DeletionStage<InventoryEntry>): Promise<Obstacle | undefined> {
     const ranks = Map.groupBy(await this.#decide(entries), (decision) =>
       decision.action === 'delete' ? decision.rank : Number.MAX_SAFE_INTEGER,
     );
     for (const [, decisions] of [...ranks].sort(([a], [b]) => b - a)) {
-      const obstacle = await this.#deleteAll(decisions);
+      const obstacle = await this.#requests.carryOut(decisions);
       if (obstacle !== undefined) return obstacle;
     }
     return undefined;
   }
 
-  async #deleteAll(decisions: readonly DeletionDecision[]): Promise<Obstacle | undefined> {
-    return await this.#deleteTargets(
-      decisions.flatMap((decision) => (decision.action === 'delete' ? [decision.target] : [])),
-      decisions.filter((decision) => decision.action === 'wait'),
-    );
-  }
-
-  async #deleteTargets(
-    targets: readonly Deletable[],
-    blocked: readonly Blocked[],
-  ): Promise<Obstacle | undefined> {
-    const { services, signal } = this.#run;
-    const results = await pMap(targets, (target) => this.#delete(target), { concurrency: CONCURRENCY });
-    const going = results.flatMap(({ going: target }) => target ?? []);
-    await freeClaims(
-      this.scope(),
-      going.map(({ key }) => key),
-    );
-    const limit = AbortSignal.any([signal, AbortSignal.timeout(this.#options.waitMs)]);
-    const [slow, prompt] = partition(going, (target) => this.#waitsItself(target));
-    const remaining = [...slow, ...(await awaitGone(services.target, prompt, limit))];
-    signal.throwIfAborted();
-    for (const target of going) if (!remaining.includes(target)) this.#isGone(target.key);
-    return this.#obstacleOf(
-      results.flatMap(({ error }) => error ?? []),
-      remaining,
-      blocked,
-    );
-  }
-
-  #waitsItself({ key }: Deletable): boolean {
-    const { target, heirs } = this.#run.services;
-    return target.isHome && isRelease(key) && waitsToEnd(heirs.releases.get(storeKey(key)));
-  }
-
   scope(): DeletionScope {
     const listed = [...this.#kept, ...this.#options.entries.map((entry) => this.#asListed(entry))];
-    return { ...scopeOf(this.#run, this.#options, this.#kept), listed, left: this.#left };
+    return { ...scopeOf(this.#run, this.#options, this.#kept), listed, left: this.#record.left };
   }
 
   /** What waits must not go with its owner either. */
@@ -275,108 +233,11 @@ export class Deleter {
     const decisions = await decideDeletions(this.scope(), going);
     for (const decision of decisions) {
       const key = entryKey(decision.entry);
-      if (decision.action === 'gone') this.#isGone(key);
-      else if (decision.action === 'moved') this.#drop(key);
+      if (decision.action === 'gone') this.#record.isGone(key);
+      else if (decision.action === 'moved') this.#record.drop(key);
       else if ('isForNow' in decision && this.#putOff !== undefined) this.#putOff.add(decision.entry);
-      else if (decision.action === 'leave') this.#leave(key, decision.why);
+      else if (decision.action === 'leave') this.#record.leave(key, decision.why);
     }
     return decisions;
-  }
-
-  /** Deletes with the UID that was seen, so that an object that was created again meanwhile is kept. */
-  async #delete(target: Deletable): Promise<{ going?: Deletable; error?: ApplyError }> {
-    const { services, signal } = this.#run;
-    const { key, resource, live } = target;
-    const { uid, deletionTimestamp } = live.metadata;
-    if (deletionTimestamp !== undefined) return { going: target };
-    try {
-      await this.#markTakenBack(target);
-      const options = { uid, propagationPolicy: 'Background', signal } as const;
-      const rest = await services.target.client.delete(resource, key, options).catch(unlessGone);
-      if (rest !== undefined) return { going: { ...target, live: rest } };
-      this.#isGone(key);
-      return {};
-    } catch (error) {
-      signal.throwIfAborted();
-
-      if (isConflict(error) && (await this.#isCreatedAgain(target))) {
-        this.#leave(key, 'another user deleted it and created it again');
-        return {};
-      }
-      return { error: applyErrorOf(key, error, { sent: live }) };
-    }
-  }
-
-  /** A Release deletes its objects itself, so it has to know that nobody has asked for that. */
-  async #markTakenBack({ key, resource }: Deletable): Promise<void> {
-    const { services, signal } = this.#run;
-    const { goingBack } = this.#options;
-    if (goingBack === undefined || !isRelease(key)) return;
-    const patch = { metadata: { annotations: { [TAKEN_BACK]: goingBack } } };
-    await services.target.client.patch(resource, key, { type: 'merge', patch }, { signal }).catch(unlessGone);
-  }
-
-  /** Reads the object again, because a conflict alone is no proof: webhooks and Namespaces answer with it, too. */
-  async #isCreatedAgain({ key, resource, live }: Deletable): Promise<boolean> {
-    const { services, signal } = this.#run;
-    const now = await services.target.client.get(resource, key, { signal }).catch(unlessGone);
-    return now !== undefined && now.metadata.uid !== live.metadata.uid;
-  }
-
-  #obstacleOf(
-    errors: readonly ApplyError[],
-    remaining: readonly Deletable[],
-    waiting: readonly Blocked[],
-  ): Obstacle | undefined {
-    const lines = [
-      ...(errors.length === 0 ? [] : [applyErrorLines(errors)]),
-      ...waiting.map(({ entry, why, advice }) => `${describe(entry)} is kept: ${why} – ${advice}`),
-      ...(remaining.length === 0 ? [] : [blockers(remaining.map(({ live }) => live))]),
-    ];
-    if (lines.length === 0) return undefined;
-    const awaited = [...remaining, ...waiting.flatMap((one) => one.awaited)];
-    if (awaited.length > 0) this.#wakeOnChange(awaited);
-    return {
-      message: lines.join('\n'),
-      resume: errors.length > 0 ? 'retry' : 'event',
-      isWaiting: errors.length + waiting.length === 0 && remaining.every((one) => this.#waitsItself(one)),
-      isDenied: errors.some(({ forbidden }) => forbidden),
-      isOnlyDenied: awaited.length === 0 && errors.every(({ forbidden }) => forbidden),
-    };
-  }
-
-  #wakeOnChange(awaited: Deletable[]): void {
-    const { services, release } = this.#run;
-    const reported = blockers(awaited.map(({ live }) => live));
-    services.wakeups.add(storeKey(release), (signal) =>
-      awaitChange(services.target, awaited, reported, signal),
-    );
-  }
-
-  #isGone(key: ObjectKey): void {
-    this.#drop(key);
-    this.#run.services.metrics.deleted.inc();
-  }
-
-  #leave(key: ObjectKey, why: string): void {
-    this.#reportLeft(key, why);
-    this.#left.push(entryKey(key));
-    // Nothing is kept for a cluster-scoped object, and the event must not repeat.
-    if (key.namespace === '') this.#drop(key);
-  }
-
-  /** An object that is handed over has had its event. */
-  #reportLeft(key: ObjectKey, why: string): void {
-    const { services, release } = this.#run;
-    const { cause, inventory } = this.#options;
-    if (inventory.get(key)?.handedOver === true) return;
-    const message = `${describe(key)} ${LEFT_BEHIND[cause]}: ${why}`;
-    report(services, release, { type: 'Warning', reason: 'LeftBehind', action: cause, message });
-  }
-
-  #drop(key: ObjectKey): void {
-    const { cause, inventory } = this.#options;
-    if (cause === 'Purge') inventory.purged(key);
-    else inventory.drop(key);
   }
 }

@@ -1,3 +1,7 @@
+// Finds nulls that kubectl or the API server has added to or removed from what a user wrote in a Release or set:
+// - Client-side `kubectl apply` drops each null. Its annotation `last-applied-configuration` still has them.
+// - Server-side apply turns a map that loses its last entry, such as `values: {}`, into a null.
+// In the values of a chart, a null removes a default, so both cases get a warning. Elsewhere the webhook repairs the second one.
 import { jsonObjectIn } from '../../api/json.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
@@ -7,9 +11,6 @@ import { LAST_APPLIED } from '../drift/takeOver.ts';
 import { escapedKey, valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { withoutNulls } from '../render/nulls.ts';
-
-// Both ways to apply change what a user has written. `kubectl apply` drops a null, and server-side apply turns a map that loses its last
-// entry into a null.
 
 type Path = readonly string[];
 
@@ -27,36 +28,37 @@ export function emptiedMaps(object: KubeObject, before: KubeObject | undefined):
   return pointers.filter((pointer) => valueAt(meant, pointer) === undefined);
 }
 
-/** In the values of a chart, a null removes a default. So it matters if one is lost or gained. */
+/** Warnings about nulls that the values of a chart have lost or gained. @param before the object before this request */
 export function nullWarnings(object: KubeObject, before: KubeObject | undefined): string[] {
   const helm = HELM_BY_KIND.get(object.kind);
   if (helm === undefined) return [];
   const values = [...helm, 'values'];
-  const [applied, earlier] = [object, before].map((one) => one?.metadata.annotations?.[LAST_APPLIED]);
-  const written = applied === earlier ? undefined : jsonObjectIn(applied ?? '');
-  const dropped = nullsIn(valueAt(written, pointerOf(values)), values).filter(
-    (path) => valueAt(object, pointerOf(path)) === undefined,
-  );
-  const warning = (paths: readonly Path[], text: (names: string) => string): string[] => {
-    const names = paths
-      .filter((path) => path.length > values.length)
-      .map((path) => assignment(path.slice(values.length), 'null'));
-    return names.length === 0 ? [] : [`${values.join('.')}: ${text(firstLines(names, NAMED).join(', '))}`];
-  };
+  const lost = namesOf(droppedBelow(values, object, before), values);
+  const gained = namesOf(emptiedBelow(values, object, before), values);
   return [
-    ...warning(
-      dropped,
-      (names) =>
-        `kubectl apply has dropped ${names}, so the chart's default stays: use --server-side, or add that to helm.set`,
-    ),
-    ...warning(
-      emptiedBelow(values, object, before),
-      (names) =>
-        `${names} removes the chart's default: if you wrote {}, which server-side apply turns into null, delete the key`,
-    ),
-  ];
+    lost &&
+      `kubectl apply has dropped ${lost}, so the chart's default stays: use --server-side, or add that to helm.set`,
+    gained &&
+      `${gained} removes the chart's default: if you wrote {}, which server-side apply turns into null, delete the key`,
+  ].flatMap((warning) => (warning === '' ? [] : `${values.join('.')}: ${warning}`));
 }
 
+/** Such as `image.tag=null`; '' if no path is below the root. */
+function namesOf(paths: readonly Path[], root: Path): string {
+  const inner = paths.filter((path) => path.length > root.length).map((path) => path.slice(root.length));
+  return firstLines(inner, NAMED, (path) => assignment(path, 'null')).join(', ');
+}
+
+/** The nulls that `kubectl apply` has dropped in this request. An unchanged annotation is from an earlier one. */
+function droppedBelow(root: Path, object: KubeObject, before: KubeObject | undefined): Path[] {
+  const [applied, earlier] = [object, before].map((one) => one?.metadata.annotations?.[LAST_APPLIED]);
+  const written = applied === earlier ? undefined : jsonObjectIn(applied ?? '');
+  return nullsIn(valueAt(written, pointerOf(root)), root).filter(
+    (path) => valueAt(object, pointerOf(path)) === undefined,
+  );
+}
+
+/** The maps that have become null although a server-side apply still owns them. So the user wrote `{}`, and did not remove them. */
 function emptiedBelow(root: Path, object: KubeObject, before: KubeObject | undefined): Path[] {
   const found = lostMaps(valueAt(object, pointerOf(root)), valueAt(before, pointerOf(root)), root);
   if (found.length === 0) return [];

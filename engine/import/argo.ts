@@ -9,7 +9,7 @@ import {
   releaseWith,
   type Foreign,
   type Imported,
-  type Step,
+  type CommandWords,
   type Surroundings,
 } from './imported.ts';
 import { textsOf, marksIn } from './kustomizeSettings.ts';
@@ -132,13 +132,13 @@ export function importSource(from: Foreign, around: Surroundings, part: number):
 }
 
 /** The namespace of a destination need not exist on the cluster of the Release. */
-function createNamespaceStep(name: string): Step {
+function createNamespaceStep(name: string): CommandWords {
   const manifest = ['kubectl', 'create', 'namespace', name, '--dry-run=client', '-o', 'yaml'];
   return [...manifest, '|', 'kubectl', 'apply', '-f', '-'];
 }
 
 /** An ApplicationSet would make a deleted Application again. */
-function detachSteps({ object: { metadata } }: Foreign): Step[] {
+function detachSteps({ object: { metadata } }: Foreign): CommandWords[] {
   return Fields.of(metadata, '', [])
     .list('ownerReferences')
     .filter((owner) => owner.text('kind') === 'ApplicationSet')

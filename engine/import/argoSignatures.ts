@@ -4,14 +4,14 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { valueAt } from '../objects/pointer.ts';
 import { withVerify } from '../source/signed.ts';
 import { Fields } from './fields.ts';
-import type { Step, Surroundings } from './imported.ts';
+import type { CommandWords, Surroundings } from './imported.ts';
 
 const KEYS = 'argocd-gpg-keys-cm';
 
 interface Signatures {
   verified: (source: Source) => Source;
   /** Creates the Secret with the keys. */
-  prepare: Step[];
+  prepare: CommandWords[];
 }
 
 interface Homes {
@@ -28,7 +28,7 @@ export function withSignatures(
   spec: Fields,
   around: Surroundings,
   { source, content, ...place }: { source: Source; content: object } & Homes,
-): { source: Source; content: object; keys: Step[] } {
+): { source: Source; content: object; keys: CommandWords[] } {
   const { helm } = content as Content;
   const { verified, prepare } = signaturesFor(spec, around, {
     ...place,
@@ -43,7 +43,7 @@ export function withSignedGenerators(
   application: unknown,
   around: Surroundings,
   { spec, namespace }: { spec: ReleaseSet['spec']; namespace: string },
-): { spec: ReleaseSet['spec']; keys: Step[] } {
+): { spec: ReleaseSet['spec']; keys: CommandWords[] } {
   const sources = [
     ...spec.generators.map(({ folders, files }) => (folders ?? files)?.source),
     ...['/source', '/content/helm/valuesSource'].map((path) => valueAt(spec.template.spec, path)),
@@ -114,7 +114,11 @@ function signaturesFor(
 }
 
 /** Argo CD stores each key under its long id, which is the end of its fingerprint. */
-function copyStep(from: string, ids: readonly string[], to: Record<'namespace' | 'secret', string>): Step {
+function copyStep(
+  from: string,
+  ids: readonly string[],
+  to: Record<'namespace' | 'secret', string>,
+): CommandWords {
   const template = ids.map((id) => `{{index .data ${JSON.stringify(id.slice(-16))}}}{{"\\n"}}`).join('');
   return [
     ...['kubectl', '-n', from, 'get', 'configmap', KEYS, '-o', `go-template=${template}`, '|'],

@@ -15,7 +15,7 @@ import {
   type Imported,
   patchStep,
   releaseWith,
-  type Step,
+  type CommandWords,
   type Surroundings,
 } from './imported.ts';
 import { fluxPatchesIn, textsOf } from './kustomizeSettings.ts';
@@ -97,7 +97,7 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
   const records = (isFound ? [stored] : [stored, installed]).map((where) =>
     forgetHelmStep(releaseName, where),
   );
-  const onTarget = (step: Step): Step => onCluster(release.spec.clusterRef?.name, step);
+  const onTarget = (step: CommandWords): CommandWords => onCluster(release.spec.clusterRef?.name, step);
   const steps = {
     prepare: [...(found.prepare ?? []), ...split.prepare, ...record.map(onTarget)],
     stop: [patchStep(HELM_RELEASES, metadata, { spec: { suspend: true } })],
@@ -108,7 +108,7 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
 }
 
 /** Helm's records are on the cluster of the chart. Until the user fills in its context, the step fails. */
-function onCluster(name: string | undefined, step: Step): Step {
+function onCluster(name: string | undefined, step: CommandWords): CommandWords {
   if (name === undefined) return step;
   return step.flatMap((word, index) =>
     index === 0 || step[index - 1] === '|' ? [word, `--context=CONTEXT_OF_${name}`] : word,

@@ -9,7 +9,7 @@ import {
   type Foreign,
   pathOf,
   type StandIn,
-  type Step,
+  type CommandWords,
   type Surroundings,
 } from './imported.ts';
 import { textsOf } from './kustomizeSettings.ts';
@@ -26,7 +26,7 @@ export interface FluxSource {
   sourceIgnore?: object | undefined;
   isSuspended?: boolean;
   /** What gives the Release its credentials. */
-  prepare?: Step[];
+  prepare?: CommandWords[];
   standIns?: StandIn[];
 }
 

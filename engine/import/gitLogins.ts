@@ -4,7 +4,7 @@ import { isMap } from '../objects/value.ts';
 import { parseGitUrl } from '../source/gitUrl.ts';
 import { toolOf } from './contained.ts';
 import { Fields } from './fields.ts';
-import type { Foreign, Imported, Step } from './imported.ts';
+import type { Foreign, Imported, CommandWords } from './imported.ts';
 
 /** Names a Secret in each source that needs one, and adds the steps that create it. Modifies the Release or set. */
 export function addGitLogins(one: Imported, input: readonly Foreign[]): void {
@@ -60,8 +60,8 @@ function copySteps(
   { metadata }: KubeObject,
   { name, namespace }: Record<'name' | 'namespace', string>,
   isSsh: boolean,
-): Step[] {
-  const get = (object: string, template: string): Step => [
+): CommandWords[] {
+  const get = (object: string, template: string): CommandWords => [
     'kubectl',
     '-n',
     metadata.namespace ?? '',

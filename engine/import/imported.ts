@@ -54,7 +54,7 @@ export type StandIn = { kind: 'ConfigMap' | 'Secret'; name: string } & (
 );
 
 /** A command, word by word. `|` is a pipe. */
-export type Step = readonly string[];
+export type CommandWords = readonly string[];
 
 /** One application of another tool as a Release. */
 export interface Imported {
@@ -67,7 +67,7 @@ export interface Imported {
   part?: number;
   findings: Finding[];
   /** The commands of the handover, by phase. */
-  steps: Partial<Record<'prepare' | 'stop' | 'remove' | 'finish', Step[]>>;
+  steps: Partial<Record<'prepare' | 'stop' | 'remove' | 'finish', CommandWords[]>>;
   standIns?: StandIn[];
 }
 
@@ -125,30 +125,34 @@ export function pathOf(path = ''): string | undefined {
   );
 }
 
-function kubectl(namespace: string, ...words: string[]): Step {
+function kubectl(namespace: string, ...words: string[]): CommandWords {
   return ['kubectl', '-n', namespace, ...words];
 }
 
-export function patchStep(resource: string, { name, namespace = '' }: ObjectMeta, patch: object): Step {
+export function patchStep(
+  resource: string,
+  { name, namespace = '' }: ObjectMeta,
+  patch: object,
+): CommandWords {
   return kubectl(namespace, 'patch', resource, name, '--type', 'merge', '-p', JSON.stringify(patch));
 }
 
 /** Makes a Secret with the values that it gets through a pipe. */
-export function valuesSecretStep(name: string, namespace: string): Step {
+export function valuesSecretStep(name: string, namespace: string): CommandWords {
   return kubectl(namespace, 'create', 'secret', 'generic', name, '--from-file=values.yaml=/dev/stdin');
 }
 
-export function deleteStep(resource: string, { name, namespace = '' }: KubeObject['metadata']): Step {
+export function deleteStep(resource: string, { name, namespace = '' }: KubeObject['metadata']): CommandWords {
   return kubectl(namespace, 'delete', resource, name);
 }
 
 /** Without its records, nobody can uninstall the release with Helm by mistake. */
-export function forgetHelmStep(name: string, namespace: string, resource = 'secrets'): Step {
+export function forgetHelmStep(name: string, namespace: string, resource = 'secrets'): CommandWords {
   return kubectl(namespace, 'delete', resource, '-l', `owner=helm,name=${name}`);
 }
 
 /** Copies the Secrets that the arguments of `kubectl get` select to another namespace. */
-export function copySecretsStep(which: readonly string[], from: string, to: string): Step {
+export function copySecretsStep(which: readonly string[], from: string, to: string): CommandWords {
   const moved = JSON.stringify({
     metadata: { namespace: to, resourceVersion: null, uid: null, ownerReferences: null },
   });

@@ -1,14 +1,14 @@
 import { firstLines } from '../../api/text.ts';
 import { isMap } from '../objects/value.ts';
 import type { Fields } from './fields.ts';
-import { valuesSecretStep, type Foreign, type Path, type StandIn, type Step } from './imported.ts';
+import { valuesSecretStep, type Foreign, type Path, type StandIn, type CommandWords } from './imported.ts';
 import { secretsIn, withValuesAt } from './secrets.ts';
 
 export interface SplitValues {
   /** Undefined if none is left. */
   values: unknown;
   valuesFrom: object[];
-  prepare: Step[];
+  prepare: CommandWords[];
   standIns: StandIn[];
 }
 

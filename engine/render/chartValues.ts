@@ -3,10 +3,10 @@ import { RenderError } from '../objects/errors.ts';
 import { jsonAsYaml } from '../objects/canonical.ts';
 import { isMap, isRawNumber } from '../objects/value.ts';
 import { partsOfFlag, SET_LITERAL, stepsOf, typed, withAssignments } from '../chart/assignments.ts';
-import { masked } from './job.ts';
 import { parseValues } from '../yaml/yaml.ts';
 import { SourceError } from '../source/fetched.ts';
 import { type DataObject, decoded } from '../source/variables.ts';
+import { masked } from './masked.ts';
 
 type Helm = NonNullable<NonNullable<ReleaseSpec['content']>['helm']>;
 /** An entry of `spec.content.helm.valuesFrom`. */
@@ -108,4 +108,12 @@ function maskedLeaves(value: unknown): unknown {
   if (typeof value === 'number')
     return Number(String(value).replaceAll(/\d/g, (digit) => (digit === '1' ? '2' : '1')));
   return isRawNumber(value) ? 1 : value;
+}
+
+/** Masks those values files and flags of a chart that are among the secret ones. */
+export function maskerOf(secret: ReadonlySet<string>): Record<'text' | 'flag', (given: string) => string> {
+  return {
+    text: (text) => (secret.has(text) ? maskedValues(text) : text),
+    flag: (flag) => (secret.has(flag) ? maskedFlag(flag) : flag),
+  };
 }

@@ -11,6 +11,7 @@ import { type LeftOut, leftOutOf } from './leftOut.ts';
 import { withoutNulls } from './nulls.ts';
 import { type ContentRules, rulesOf, renderTexts } from './render.ts';
 import type { Content } from '../../api/release.ts';
+import { discreetly, maskedVariables } from './masked.ts';
 
 /** The input of a render: either the files of a source, or manifests that replace them. */
 export type RenderSource = { files: SourceFile[]; content: Content } | { texts: readonly TextFile[] };
@@ -80,19 +81,26 @@ export type KnownRenders = Map<string, RenderResult>;
  * @param known is asked first, and gets the result
  */
 export function runRender(job: RenderJob, known?: KnownRenders): RenderOutcome {
-  const outcome = renderOnce(job, known);
-  if (!('refused' in outcome) || job.secret.size === 0) return outcome;
-  return { ...outcome, refused: errorWithoutSecrets(job) };
+  try {
+    return discreetly((isMasked) => (isMasked ? renderOnce(withoutSecrets(job)) : renderOnce(job, known)), {
+      mayQuote: (error) => error instanceof RenderError && job.secret.size > 0,
+      instead: (second, first) =>
+        second === undefined || second instanceof RenderError
+          ? new MaskedRefusal(second?.message ?? undisclosed(job), { cause: first })
+          : second,
+    });
+  } catch (error) {
+    const refusal = error instanceof MaskedRefusal ? error.cause : error;
+    if (!(refusal instanceof RenderError)) throw error;
+    return { refused: (error as Error).message, ...(refusal.isTooLarge ? { isTooLarge: true } : {}) };
+  }
 }
 
-/**
- * Error messages can quote the source. To keep secrets out of them, the error is taken from a render with masked
- * secrets.
- */
-function errorWithoutSecrets(job: RenderJob): string {
-  const outcome = renderOnce(withoutSecrets(job));
-  if ('refused' in outcome) return outcome.refused;
-  const names = [...job.secret].sort().join(', ');
+/** Has the message to show. Only its cause knows whether the real values were too large. */
+class MaskedRefusal extends Error {}
+
+function undisclosed({ secret }: RenderJob): string {
+  const names = [...secret].sort().join(', ');
   return `the source cannot be rendered with the values of ${names}, which come from Secrets and are not shown: check their quotes and line breaks`;
 }
 
@@ -100,29 +108,16 @@ function errorWithoutSecrets(job: RenderJob): string {
  * Replaces the characters of all secret values, so that a comparison of both renders shows where secrets are used.
  */
 export function withoutSecrets(job: RenderJob): RenderJob {
-  const variables = [...(job.variables ?? [])].map(
-    ([name, value]) => [name, job.secret.has(name) ? masked(value) : value] as const,
-  );
-  return { ...job, variables: new Map(variables), secret: new Set() };
+  return { ...job, variables: maskedVariables(job.variables ?? new Map(), job.secret), secret: new Set() };
 }
 
-/** A value of the same length and with the same lines. */
-export function masked(value: string): string {
-  return value.replaceAll(/[^\n]/g, (letter) => (letter === 'x' ? 'y' : 'x'));
-}
-
-function renderOnce({ source, ...job }: RenderJob, known?: KnownRenders): RenderOutcome {
-  try {
-    const texts = 'texts' in source ? source.texts : selectFiles(source.files, source.content.path ?? '.');
-    const id = known === undefined ? '' : idOf(job, texts);
-    const result = known?.get(id) ?? resultOf(job, texts);
-    known?.set(id, result);
-    return result;
-  } catch (error) {
-    if (error instanceof RenderError)
-      return { refused: error.message, ...(error.isTooLarge ? { isTooLarge: true } : {}) };
-    throw error;
-  }
+/** @throws RenderError */
+function renderOnce({ source, ...job }: RenderJob, known?: KnownRenders): RenderResult {
+  const texts = 'texts' in source ? source.texts : selectFiles(source.files, source.content.path ?? '.');
+  const id = known === undefined ? '' : idOf(job, texts);
+  const result = known?.get(id) ?? resultOf(job, texts);
+  known?.set(id, result);
+  return result;
 }
 
 /** Limits and hidden values do not change a result. */

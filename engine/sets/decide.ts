@@ -177,16 +177,20 @@ function fleetWith({ set, fleet, spec: settings }: Scene, version: string | unde
   return { apiVersion: API_VERSION, kind: 'Fleet', metadata, spec };
 }
 
-const whole = new WeakMap<Latest, Revision>();
+/** The digest of thousands of Releases takes long, and a set with a conflict does not store its revision. */
+const unstored = new WeakMap<Latest, { origin: string; revision: Revision }>();
 
-/** The latest expansion as a revision, named after the first Release that it changes. */
+/** The latest expansion as a revision. Until it is stored, it is named after the first Release that it changes. */
 function latestRevision(scene: Scene): Revision {
   const { latest, members } = scene;
-  return whole.getOrInsertComputed(latest, () => {
-    const changed = members.find((member) => !isSameContent(member, latest.releases.get(nameOf(member))));
-    const origin = latest.origins.get(changed?.metadata.name ?? '') ?? firstOrigin(scene);
-    return storedWith(scene, latest.releases) ?? revisionOf(latest.releases, origin);
-  });
+  const stored = storedWith(scene, latest.releases);
+  if (stored !== undefined) return stored;
+  const changed = members.find((member) => !isSameContent(member, latest.releases.get(nameOf(member))));
+  const origin = latest.origins.get(changed?.metadata.name ?? '') ?? firstOrigin(scene);
+  const known = unstored.get(latest);
+  const revision = known?.origin === origin ? known.revision : revisionOf(latest.releases, origin);
+  unstored.set(latest, { origin, revision });
+  return revision;
 }
 
 function goodRevision(scene: Scene, { good }: Ledger, generated: Revision): Revision {

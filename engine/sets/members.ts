@@ -44,11 +44,7 @@ export function viewOf(
   if (revision === undefined) return undefined;
   const good = revisions.get(record.good)?.releases ?? NOTHING.releases;
   const isOfUser = hold !== undefined;
-  const content = isOfUser
-    ? chosen
-        .getOrInsertComputed(record, () => new WeakMap())
-        .getOrInsertComputed(revision, () => contentAt({ revisions, fleet, live }, good, revision))
-    : revision.releases;
+  const content = isOfUser ? contentAt({ revisions, fleet, live }, good, revision) : revision.releases;
   const planned = isOfUser ? undefined : record.plans.find((one) => one.version === version);
   const plan =
     planned ??
@@ -90,7 +86,6 @@ export function viewOf(
 }
 
 const NOTHING: Revision = { version: '', releases: new Map() };
-const chosen = new WeakMap<SetRecord, WeakMap<Revision, Revision['releases']>>();
 
 /** A revision that a user has chosen is for all Releases that lack it. It creates and deletes none. */
 function planOfUser({ version, releases: content }: Revision, live: ReadonlyMap<string, Release>): Plan {

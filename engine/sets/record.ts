@@ -1,7 +1,15 @@
+// What a set with a Fleet remembers between two decisions. It is stored as JSON, so the names of its fields cannot change.
+//
+// The record has three parts. `good` is the content that has passed a rollout. `changes` are what the source wants beyond that. A *plan*
+// puts some of these changes into one rollout of the Fleet. A change goes this way:
+//
+//   the source changes → Open → a plan takes it → the rollout completes → it becomes part of `good`, and ends
+//                                               → it fails or is stopped → Failed or Stopped: it is *held*, until holds.ts ends that
+//
+// An *account* is a group of Releases that a Fleet updates in one wave. An *orphan* is a Release that the set no longer generates.
+// decide.ts has the steps that change the record.
 import type { Release } from '../../api/release.ts';
 import { digestOf, type Revision } from '../revisions/revision.ts';
-
-// What a set with a Fleet remembers. It is stored as JSON, beside the revisions. decide.ts explains the terms.
 
 export interface SetRecord {
   /** The version of the revision with the good content of each Release. */
@@ -40,34 +48,41 @@ export interface Change {
   /** `Install`: a new set creates the application, without a rollout. */
   kind: 'Content' | 'Install' | 'Deletion';
   state: 'Open' | 'Failed' | 'Stopped';
-  /** The Releases with the digests of their contents, which are empty for a deletion. */
+  /** The Releases with the digests of their contents, which are empty for a deletion. It follows the source, also while it is held. */
   wanted: [name: string, digest: string][];
+  /** When it began (ms). */
+  since?: number | undefined;
+  /** It may take over the objects of the orphans of these times. See `SetRecord.orphans`. */
+  inherits?: number[] | undefined;
+
+  // How far its rollout has come.
+
+  /** The version of the last plan that had it. */
+  plan?: string | undefined;
   /** The accounts of its first wave, once it has had one. */
   canary?: string[] | undefined;
   hasPassedCanary?: boolean | undefined;
-  /** The version of the last plan that had it. */
-  plan?: string | undefined;
-  /** Why it has failed or was stopped, and the Release that is to blame. */
+  /** Its rollout has begun again, so that others could join. */
+  hasYielded?: boolean | undefined;
+  /** A user has opened it again, and it waits for a new plan. */
+  isRetried?: boolean | undefined;
+
+  // If it is held.
+
+  /** Why it has failed or was stopped. */
   why?: string | undefined;
+  /** The Release that is to blame. */
   release?: string | undefined;
+  /** What is held: the part of `wanted` that was not good at that time. */
+  held?: Change['wanted'] | undefined;
+  /** The Releases that have failed, with the digests that they had. The fix remembers them too. */
+  failed?: Change['wanted'] | undefined;
+  /** The source has changed it since it was held, without ending the hold. */
+  hasNewer?: boolean | undefined;
   /** A pause has stopped it, so a resume opens it again. */
   isPaused?: boolean | undefined;
   /** Its Releases get their good content back. */
   goesBack?: boolean | undefined;
-  /** A user has opened it again, and it waits for a new plan. */
-  isRetried?: boolean | undefined;
-  /** When it began (ms). */
-  since?: number | undefined;
-  /** What is held: the part of `wanted` that was not good at that time. `wanted` goes on following the source. */
-  held?: Change['wanted'] | undefined;
-  /** The source has changed it since it was held, without ending the hold. */
-  hasNewer?: boolean | undefined;
-  /** The Releases that have failed, with the digests that they had. The fix remembers them too. */
-  failed?: Change['wanted'] | undefined;
-  /** Its rollout has begun again, so that others could join. */
-  hasYielded?: boolean | undefined;
-  /** It may take over the objects of the orphans of these times. See `SetRecord.orphans`. */
-  inherits?: number[] | undefined;
 }
 
 /** What the Fleet does in the rollout of one revision. */

@@ -1,5 +1,7 @@
-import type { RenderProblem } from '../objects/errors.ts';
 import { manifestText, utf16Of } from './encoding.ts';
+import type { Discretion } from '../render/masked.ts';
+import { firstLines } from '../../api/text.ts';
+import { problem, RenderError, type RenderProblem } from '../objects/errors.ts';
 
 export const CIPHERTEXT = 'ENC[AES256_GCM,';
 /** Only at the top level: a ConfigMap can contain an encrypted file. */
@@ -40,4 +42,24 @@ export function isForOperator(kind: unknown): boolean {
 export function withoutKey(where: string, why?: string): RenderProblem {
   const remedy = why ?? 'set spec.content.decryption.sops.secretRef to a Secret with its age key';
   return { where, what: 'it is encrypted with SOPS', remedy };
+}
+
+/** How errors are shown of work that has read decrypted values. The lists may grow while it runs. */
+export function withoutDecryptedValues(decrypted: {
+  secrets: readonly string[];
+  files: readonly string[];
+}): Discretion {
+  return {
+    mayQuote: (error) => error instanceof RenderError && decrypted.secrets.length > 0,
+    instead: (second) => second ?? undisclosed(decrypted.files),
+  };
+}
+
+/** The error of a render that only fails with the decrypted values. */
+function undisclosed(files: readonly string[]): RenderError {
+  return problem(
+    files.length === 0 ? 'the values files' : firstLines([...new Set(files)], 5).join(', '),
+    'the source cannot be rendered with the values that SOPS has encrypted here, which are not shown',
+    'check them with `sops decrypt`: quotes, line breaks, and `${`, which starts a variable',
+  );
 }

@@ -23,9 +23,9 @@ export function closureAt(windows: readonly FleetWindow[] | undefined, at: numbe
   if (windows === undefined) return undefined;
   const before = known.get(windows);
   if (before !== undefined && before.from <= at && at < before.to) return before.closure;
-  const { why, changesAt } = stateAt(windows, at);
+  const { why, changesAt, sameUntil } = stateAt(windows, at);
   const closure = why === undefined ? undefined : { why, until: openingFrom(windows, changesAt) };
-  known.set(windows, { from: at, to: changesAt, closure });
+  known.set(windows, { from: at, to: sameUntil, closure });
   return closure;
 }
 
@@ -38,25 +38,27 @@ function openingFrom(windows: readonly FleetWindow[], from: number): number | un
   return undefined;
 }
 
-/** Whether the windows are closed, and until when that holds at least. */
+/** Whether the windows are closed, and until when that holds at least. At `sameUntil`, any window begins or ends, so `why` may change. */
 function stateAt(
   windows: readonly FleetWindow[],
   at: number,
-): { why: string | undefined; changesAt: number } {
+): { why: string | undefined; changesAt: number; sameUntil: number } {
   const periods = windows.map((window, index) => ({ ...window, ...periodOf(window, at), index }));
+  const sameUntil = Math.min(...periods.map(({ start, end }) => (start > at ? start : end)));
   const denying = periods.find(({ kind, start }) => kind === 'Deny' && start <= at);
   if (denying !== undefined)
-    return { why: `the window ${denying.name ?? denying.index} denies updates`, changesAt: denying.end };
+    return {
+      why: `the window ${denying.name ?? denying.index} denies updates`,
+      changesAt: denying.end,
+      sameUntil,
+    };
   const allowing = periods.filter(({ kind }) => kind === 'Allow');
   if (allowing.length > 0 && allowing.every(({ start }) => start > at)) {
     const changesAt = Math.min(...allowing.map(({ start }) => start));
     const next = allowing.find(({ start }) => start === changesAt);
-    return { why: `the window ${next?.name ?? next?.index ?? ''} is not open`, changesAt };
+    return { why: `the window ${next?.name ?? next?.index ?? ''} is not open`, changesAt, sameUntil };
   }
-  return {
-    why: undefined,
-    changesAt: Math.min(...periods.map(({ start, end }) => (start > at ? start : end))),
-  };
+  return { why: undefined, changesAt: sameUntil, sameUntil };
 }
 
 const NEVER = { start: Infinity, end: Infinity };

@@ -39,7 +39,7 @@ export function clusterWaveMessage(verdict: ClosedClusterWave, place: ClusterWav
 }
 
 /** Returns, for example, `database (wave 0, Progressing), cache (wave 1, no status)`, with at most five names. */
-function nameReleases(releases: readonly Standing[]): string {
+function nameReleases(releases: readonly WaveStanding[]): string {
   return firstLines(releases, NAMED, ({ name, wave, why }) => `${name} (wave ${wave}, ${why})`).join(', ');
 }
 
@@ -93,8 +93,8 @@ function parentOf(metadata: Release['metadata']): { parent?: string } {
 }
 
 /** The Releases that apply this one, directly or not. They wait for it, so it must not wait for them. */
-function ancestorsOf(place: ClusterWavePlace, others: readonly Standing[]): Set<Standing> {
-  const found = new Set<Standing>();
+function ancestorsOf(place: ClusterWavePlace, others: readonly WaveStanding[]): Set<WaveStanding> {
+  const found = new Set<WaveStanding>();
   for (let { parent } = place; parent !== undefined;) {
     const name = parent;
     const next = others.find((other) => labelValue(other.name) === name && !found.has(other));
@@ -113,7 +113,7 @@ export function clusterOf({ metadata, spec }: Pick<Release, 'metadata' | 'spec'>
 }
 
 /** The state of a Release as seen by Releases with higher waves. */
-export interface Standing {
+export interface WaveStanding {
   name: string;
   wave: number;
   /** Whether Applied is True for the current generation. */
@@ -135,7 +135,7 @@ export interface Standing {
  * Reads the state of a Release. Conditions of an earlier generation are ignored.
  * @returns undefined if the Release is being deleted, because no other Release waits for it
  */
-export function standingOf(release: Release): Standing | undefined {
+export function waveStandingOf(release: Release): WaveStanding | undefined {
   const { name, creationTimestamp = '', deletionTimestamp } = release.metadata;
   if (deletionTimestamp !== undefined) return undefined;
   const inputs = followsInputs(release.spec) ? inputStandingOf(release) : undefined;
@@ -191,7 +191,7 @@ function conditionOf({ status }: Release, type: ConditionType): Condition | unde
 export interface ClosedClusterWave {
   gate: 'hold' | 'failed';
   /** Releases that have not reached the required state, sorted by wave; never empty. */
-  failing: readonly Standing[];
+  failing: readonly WaveStanding[];
   /** Start of the timeout: when the Applied condition of these Releases last changed, in epoch milliseconds. */
   since: number;
   /** When the cluster wave fails or has failed, in epoch milliseconds; absent without a time limit. */
@@ -210,7 +210,7 @@ export type ClusterVerdict = { gate: 'open' } | ClosedClusterWave;
  */
 export function judgeClusterWave(
   place: ClusterWavePlace,
-  others: Iterable<Standing>,
+  others: Iterable<WaveStanding>,
   now: number,
 ): ClusterVerdict {
   const failing = lowerThan(place, others).flatMap((other) => {
@@ -233,16 +233,16 @@ export function judgeClusterWave(
 }
 
 /** The Releases that one in this place waits for. */
-export function lowerThan(place: ClusterWavePlace, others: Iterable<Standing>): Standing[] {
+export function lowerThan(place: ClusterWavePlace, others: Iterable<WaveStanding>): WaveStanding[] {
   const all = [...others];
   const ancestors = ancestorsOf(place, all);
   return all.filter((other) => other.wave < place.wave && !ancestors.has(other));
 }
 
-function passes({ strategy }: ClusterWavePlace, { isApplied, isHealthy }: Standing): boolean {
+function passes({ strategy }: ClusterWavePlace, { isApplied, isHealthy }: WaveStanding): boolean {
   return strategy === 'waitForApplied' ? isApplied : isHealthy;
 }
 
-function byWave(a: Standing, b: Standing): number {
+function byWave(a: WaveStanding, b: WaveStanding): number {
   return a.wave - b.wave || (a.name < b.name ? -1 : 1);
 }

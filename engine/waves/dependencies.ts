@@ -2,7 +2,7 @@ import type { SyncStrategy } from '../../api/annotations.ts';
 import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
-import { standingOf } from './clusterWave.ts';
+import { waveStandingOf } from './clusterWave.ts';
 import { hasAddress } from '../source/place.ts';
 import { limitOf } from './gate.ts';
 import { comparable, type Inputs, lagsBehind, inputStandingOf } from './inputs.ts';
@@ -97,7 +97,7 @@ function whyNot(
 ): string | undefined {
   if (other === 'missing') return 'it does not exist';
   if (other === undefined || other === 'unreadable') return 'it cannot be read';
-  const standing = standingOf(other);
+  const standing = waveStandingOf(other);
   if (standing === undefined) return 'it is being deleted';
   // Without healthAssessment, Healthy stays True while its cluster does not answer.
   const isHealthy = standing.isHealthy && standing.why !== 'ClusterUnavailable';

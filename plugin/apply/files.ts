@@ -13,7 +13,7 @@ import type { Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { filesOfFlag, type Literal, literalOf, readLiterals } from './literals.ts';
 import { isA } from '../offline/diskTree.ts';
-import { chartAt, kustomizationAt, type Place, placeOf, plainFilesAt } from '../offline/manifests.ts';
+import { chartAt, kustomizationAt, type PathOnDisk, placeOf, plainFilesAt } from '../offline/manifests.ts';
 import { readFiles } from '../offline/readFiles.ts';
 import { isPipe, refuseEmptyPipe } from './pipes.ts';
 import { checkRelease, releasesIn } from '../offline/input.ts';
@@ -133,7 +133,7 @@ export async function readContent(
 }
 
 async function plainContent(
-  places: readonly Place[],
+  places: readonly PathOnDisk[],
   texts: readonly TextFile[],
   content: Content,
 ): Promise<LocalContent> {

@@ -49,18 +49,18 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
   const { metadata, spec } = release;
   if (spec.suspend === true || spec.pin !== undefined)
     return { release: await store(session.client, wanted) };
-  const wish = {
+  const request = {
     id: randomUUID(),
     force: known.retries && live !== undefined,
     ...(known.rerenders && { rerender: true as const }),
   };
-  const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), wish);
+  const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), request);
   if ('join' in decision || (!known.rerenders && (sameJson(spec, live?.spec) || !needsFetch(release, known))))
     return await requestIfNeeded(session, { stored: await store(session.client, wanted), live }, known);
   // In the same write, or the new spec is applied with an old revision first.
   const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };
   const requested = { ...release, metadata: { ...metadata, annotations } };
-  return { release: await store(session.client, { ...wanted, release: requested }), request: wish.id };
+  return { release: await store(session.client, { ...wanted, release: requested }), request: request.id };
 }
 
 /** Whether the controller may have a revision from before the last push, also for another Release. */

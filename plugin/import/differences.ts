@@ -1,3 +1,5 @@
+// For `import --verify`: compares what Convoy would apply with what Flux or Argo CD has applied. A handover is safe if nothing would be
+// created, changed or lost, apart from the labels and annotations with which each tool marks its objects.
 import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines, count } from '../../api/text.ts';
@@ -42,13 +44,24 @@ export function runningIn(manifest: string): Running {
 const MAX_NAMED = 10;
 
 /** What a handover would change. Only the names of fields are shown, since their values may be secret. */
-export function differencesIn(
-  { previews, plan, secrecy }: ReleasePreview,
+export function differencesIn(preview: ReleasePreview, release: Release, running: Running): Finding[] {
+  const differences = [
+    ...changedObjects(preview, release, running),
+    ...lostObjects(preview, release, running),
+  ];
+  const findings = firstLines(differences, MAX_NAMED).map((why) => onCluster('edit', why));
+  const verified = onCluster('note', `verified, ${count(preview.previews.length, 'object')} equal`);
+  return [...(findings.length > 0 ? findings : [verified]), ...hooksThatRun(preview)];
+}
+
+/** An object of `stableNames` is new on purpose: it replaces one with a hash in its name. */
+function changedObjects(
+  { previews, secrecy }: ReleasePreview,
   { spec }: Release,
   running: Running,
-): Finding[] {
-  const { stableNames = [], leaveOut = [] } = spec.content ?? {};
-  const changes = previews.flatMap((preview) => {
+): string[] {
+  const { stableNames = [] } = spec.content ?? {};
+  return previews.flatMap((preview) => {
     const { key, action } = preview;
     if (action === 'create' && stableNames.includes(key.name)) return [];
     const what = changeOf(
@@ -59,21 +72,23 @@ export function differencesIn(
       ? []
       : secrecy.say(`${describe(key)} ${what}`, [preview.rendered, preview.before, preview.after]);
   });
-  const rendered = keysIn({ previews, plan });
+}
+
+/** What the other tool has applied, and no Release would. */
+function lostObjects(preview: ReleasePreview, { spec }: Release, running: Running): string[] {
+  const { stableNames = [], leaveOut = [] } = spec.content ?? {};
+  const rendered = keysIn(preview);
   const isKept = (key: ObjectKey): boolean =>
     rendered.some((one) => isSame(key, one)) ||
     stableNames.includes(withoutHash(key.name) ?? '') ||
     leaveOut.some((tool) => isKindOf(tool, key));
-  const lacking = running.keys
-    .filter((key) => !isKept(key))
-    .map((key) => `${describe(key)} is not in the render`);
-  const all = firstLines([...changes, ...lacking], MAX_NAMED).map((why) => onCluster('edit', why));
+  return running.keys.filter((key) => !isKept(key)).map((key) => `${describe(key)} is not in the render`);
+}
+
+function hooksThatRun({ plan }: ReleasePreview): Finding[] {
   const hooks = plan.hooks.filter(({ phase }) => phase === 'preSync' || phase === 'postSync');
   const names = firstLines(hooks, 3, ({ object }) => `${object.kind} ${object.metadata.name}`).join(', ');
-  return [
-    ...(all.length > 0 ? all : [onCluster('note', `verified, ${count(previews.length, 'object')} equal`)]),
-    ...(hooks.length === 0 ? [] : [onCluster('differs', `the handover runs hooks: ${names}`)]),
-  ];
+  return hooks.length === 0 ? [] : [onCluster('differs', `the handover runs hooks: ${names}`)];
 }
 
 export function onCluster(fate: Finding['fate'], why: string): Finding {
@@ -86,32 +101,42 @@ function isSame(written: ObjectKey, key: ObjectKey): boolean {
   return isThere && written.name === key.name && written.kind === key.kind && written.group === key.group;
 }
 
+/** What would happen to an object; undefined for nothing. @param manifest the object as Helm has sent it, if Helm has */
 function changeOf(preview: ObjectPreview, manifest: KubeObject | undefined): string | undefined {
-  const { action, remarks, before, after, rendered } = preview;
+  const { action, remarks, before, after } = preview;
   if (action === 'refused') return `would be rejected: ${remarks.join('; ')}`;
   if (action === 'create' || action === 'recreate')
     return `would be ${action === 'create' ? 'created' : 'deleted and created again'}`;
   if (before === undefined || after === undefined) return undefined;
-  // The dry run keeps a field that Helm has written without server-side apply, but the handover removes it.
-  const removed = fieldChanges(withoutMarks(manifest), withoutMarks(manifest && rendered)).filter(
-    ({ path, before: old, after: now }) =>
-      now === undefined &&
-      old !== null &&
-      !path.startsWith('/metadata/namespace') &&
-      !/^(?:\{\}|\[\])$/.test(JSON.stringify(old)) &&
-      sameJson(valueAt(before, path), old),
-  );
-  const paths = [
-    ...new Set(
-      [...fieldChanges(withoutMarks(before), withoutMarks(after)), ...removed].map(({ path }) => path),
-    ),
+  const changes = [
+    ...fieldChanges(withoutMarks(before), withoutMarks(after)),
+    ...droppedFields(preview, manifest),
   ];
+  const paths = [...new Set(changes.map(({ path }) => path))];
   if (paths.length === 0)
     return action === 'change' && remarks.some((one) => one.startsWith('fields of others'))
       ? 'would change'
       : undefined;
   const restarts = keepsPodsRunning(before) && paths.some((path) => path.startsWith('/spec/template'));
   return `would ${restarts ? 'restart its pods' : 'change'}: ${firstLines(paths, 3).join(', ')}`;
+}
+
+/**
+ * The fields that Helm has sent and the live object still has, but the render lacks. The dry run keeps them, because Helm wrote them
+ * without server-side apply. The handover removes them.
+ */
+function droppedFields(
+  { before: live, rendered }: ObjectPreview,
+  manifest: KubeObject | undefined,
+): ReturnType<typeof fieldChanges> {
+  const isEmpty = (value: unknown): boolean => /^(?:null|\{\}|\[\])$/.test(JSON.stringify(value));
+  return fieldChanges(withoutMarks(manifest), withoutMarks(manifest && rendered)).filter(
+    ({ path, before: sent, after }) =>
+      after === undefined &&
+      !isEmpty(sent) &&
+      !path.startsWith('/metadata/namespace') &&
+      sameJson(valueAt(live, path), sent),
+  );
 }
 
 /** With these labels and annotations, a tool says which objects are its own. */

@@ -18,7 +18,7 @@ import { isA } from '../offline/diskTree.ts';
 import { type Built, builtAt, realPathOf, type Variables } from './build.ts';
 import type { Checkouts } from './checkouts.ts';
 import { inNamespaces } from './input.ts';
-import { childOf, mayBePatch, nameOf, type Place, rootsOf } from './whole.ts';
+import { childOf, mayBePatch, nameOf, type CheckoutPath, rootsOf } from './whole.ts';
 
 /** What one `-f` names. */
 export interface Input {
@@ -160,7 +160,7 @@ class Walk {
     };
   }
 
-  #take(parent: Foreign, { at }: Place, built: Built, variables: Variables | undefined): void {
+  #take(parent: Foreign, { at }: CheckoutPath, built: Built, variables: Variables | undefined): void {
     const file = fileOf(at);
     const { objects, problem, unknown } = built;
     for (const used of built.files) this.#used.add(used);
@@ -206,7 +206,7 @@ class Walk {
       if (this.#done.has(idOf(one)) && byId.has(idOf(one))) one.object = childOf(parent.object, one.object);
   }
 
-  #placeOf(from: Foreign): Place | undefined {
+  #placeOf(from: Foreign): CheckoutPath | undefined {
     const { checkouts } = this.#following;
     const around = {
       all: this.#all,

@@ -2,7 +2,7 @@
 import { DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { Imported, Step } from '../../engine/import/imported.ts';
+import type { Imported, CommandWords } from '../../engine/import/imported.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
 import { needsEdit } from './findings.ts';
 
@@ -15,12 +15,13 @@ export interface Written {
   fileOf: (one: Imported) => string;
 }
 
-type Phase = [text: string[], steps: Step[]];
+type Phase = [text: string[], steps: CommandWords[]];
 
 /** Nothing stops the other tool before the Releases have their rights and Secrets, and are checked with them. */
-export function handover(all: readonly Imported[], verify: Step, written?: Written): string[] {
+export function handover(all: readonly Imported[], verify: CommandWords, written?: Written): string[] {
   const releases = all.flatMap(({ release }) => release ?? []);
-  const of = (phase: keyof Imported['steps']): Step[] => all.flatMap(({ steps }) => steps[phase] ?? []);
+  const of = (phase: keyof Imported['steps']): CommandWords[] =>
+    all.flatMap(({ steps }) => steps[phase] ?? []);
   const files = new Map(all.filter(needsEdit).map((one) => [one.release, written?.fileOf(one) ?? FILE]));
   const ordered = inOrder(releases);
   const grants = grantsFor(written === undefined ? all : [...all, written.root]);
@@ -96,7 +97,7 @@ export function handover(all: readonly Imported[], verify: Step, written?: Writt
 const WHY_THIS_GRANT =
   'cluster-admin is what Argo CD and Flux usually have. To keep the Releases of a namespace inside it, give that one --grant edit.';
 
-function stepFor({ metadata }: Release, verb: string, ...flags: string[]): Step {
+function stepFor({ metadata }: Release, verb: string, ...flags: string[]): CommandWords {
   return ['kubectl', 'convoy', 'release', verb, metadata.name, '-n', metadata.namespace ?? '', ...flags];
 }
 
@@ -115,7 +116,7 @@ function pushOf({ folder, root, fileOf }: Written): Phase {
 }
 
 /** An application with an account of its own keeps that one. */
-function grantsFor(all: readonly Imported[]): Step[] {
+function grantsFor(all: readonly Imported[]): CommandWords[] {
   const usesDefault = (object: KubeObject): boolean =>
     object.kind !== 'Cluster' &&
     (textAt(object, '/spec/serviceAccountName') ??
@@ -143,7 +144,7 @@ function inOrder(releases: readonly Release[]): Release[] {
 }
 
 /** The right to read the Releases of other namespaces that one depends on. */
-function rightsOf(releases: readonly Release[]): Step[] {
+function rightsOf(releases: readonly Release[]): CommandWords[] {
   const needed = releases.flatMap(({ metadata: { namespace: own = '' }, spec }) =>
     (spec.syncPolicy?.dependsOn ?? []).flatMap(({ namespace = own, name }) =>
       namespace === own
@@ -173,7 +174,7 @@ function rightsOf(releases: readonly Release[]): Step[] {
   );
 }
 
-function quoted(word: string, index: number, { [index + 1]: next }: Step): string {
+function quoted(word: string, index: number, { [index + 1]: next }: CommandWords): string {
   return /^[\w./:=,@-]+$/.test(word) || (word === '|' && next === 'kubectl')
     ? word
     : `'${word.replaceAll("'", "'\\''")}'`;

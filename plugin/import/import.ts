@@ -4,7 +4,7 @@ import { orderByWaves } from '../../engine/import/syncWaves.ts';
 import { withContained } from '../../engine/import/contained.ts';
 import { withoutSecrets } from '../../engine/import/secrets.ts';
 import { publicUrl } from '../../engine/source/urlSecrets.ts';
-import type { Imported, Step } from '../../engine/import/imported.ts';
+import type { Imported, CommandWords } from '../../engine/import/imported.ts';
 import { readRecord } from '../../engine/chart/helmRecord.ts';
 import { latestRecord } from '../../source/chart/helmRecords.ts';
 import type { Command, Invocation } from '../cli/command.ts';
@@ -156,7 +156,7 @@ async function fromHelm({ flags, io }: Invocation, name: string): Promise<Import
 }
 
 /** The same import with `--verify`. */
-function verifyCommand({ flags, name }: Invocation): Step {
+function verifyCommand({ flags, name }: Invocation): CommandWords {
   const files = flags.filenames.flatMap((file) => ['-f', file === '-' ? 'FILE' : file]);
   const options = Object.entries({
     '-n': flags.namespace,

@@ -1,4 +1,4 @@
-import type { Imported, Step } from '../../engine/import/imported.ts';
+import type { Imported, CommandWords } from '../../engine/import/imported.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 import { documents } from '../print/documents.ts';
 import { printable } from '../../client/text/text.ts';
@@ -24,7 +24,11 @@ export async function textOf(one: Imported, title = `From ${originOf(one)}`): Pr
 }
 
 /** The Releases as YAML unless they are in files, and then the steps of the handover. */
-export async function importText(all: readonly Imported[], verify: Step, written?: Written): Promise<string> {
+export async function importText(
+  all: readonly Imported[],
+  verify: CommandWords,
+  written?: Written,
+): Promise<string> {
   const ready = all.filter((one) => (one.release ?? one.made) !== undefined);
   const parts: string[] = [];
   for (const one of all)

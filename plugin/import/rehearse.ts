@@ -6,7 +6,7 @@ import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { Git } from '../../client/pull/git.ts';
 import { Logins } from '../../client/pull/logins.ts';
-import { type GitFiles, ownFiles, renderAlone, type Rendered } from '../../client/pull/render.ts';
+import { renderAlone, type Rendered } from '../../client/pull/render.ts';
 import { ChartRejected, textOf } from '../../engine/chart/chart.ts';
 import { toolOf } from '../../engine/import/contained.ts';
 import { type DiscoveringPlugin, pluginFindings } from '../../engine/import/discovery.ts';
@@ -23,6 +23,8 @@ import { diskTree } from '../offline/diskTree.ts';
 import { type Checkouts, otherRevision } from './checkouts.ts';
 import { inContent, linesOf, surveyContent, type Surveyed } from './content.ts';
 import { childOf } from './whole.ts';
+import type { GitFiles } from '../../client/pull/gitFiles.ts';
+import { ownFiles } from '../../client/pull/gitFiles.ts';
 
 export interface Setting {
   checkouts: Checkouts;

@@ -11,13 +11,13 @@ import { builtAt, realPathOf } from './build.ts';
 // A folder such as a whole repository, which has the Kustomizations, their folders and the bases of those.
 
 /** Where the content of a Kustomization is in the checkout. */
-export interface Place {
+export interface CheckoutPath {
   root: string;
   at: string;
   content: Content;
 }
 
-type Places = ReadonlyMap<Foreign, Place | undefined>;
+type Places = ReadonlyMap<Foreign, CheckoutPath | undefined>;
 
 /**
  * The Kustomizations that no other one applies. There are none if the folder has several clusters, which would overwrite each other:
@@ -55,7 +55,7 @@ export function nameOf({ kind, metadata }: KubeObject): string {
   return `${kind}/${metadata.name}`;
 }
 
-function doubtChanged(namesakes: readonly Foreign[], built: KubeObject, { root, at }: Place): void {
+function doubtChanged(namesakes: readonly Foreign[], built: KubeObject, { root, at }: CheckoutPath): void {
   const isSame = ({ object: { metadata, spec } }: Foreign): boolean =>
     (built.metadata.namespace ?? metadata.namespace) === metadata.namespace &&
     isDeepStrictEqual(built['spec'], spec);

@@ -1,6 +1,8 @@
 import { RenderError } from '../../engine/objects/errors.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import type { OfflineManifests } from './manifests.ts';
+import { discreetly } from '../../engine/render/masked.ts';
+import { withoutDecryptedValues } from '../../engine/source/encrypted.ts';
 
 /**
  * Renders manifests without an error that could quote a decrypted value.
@@ -11,14 +13,16 @@ export async function withoutDecrypted<Result>(
   { texts, secrets, decrypted, blind }: OfflineManifests,
   render: (texts: readonly TextFile[]) => Promise<Result>,
 ): Promise<{ result: Result; blind?: Result }> {
-  if (secrets.length === 0) return { result: await render(texts) };
-  const refusal = (error: unknown): RenderError => {
-    if (error instanceof RenderError) return error;
+  const renderMasked = (): Promise<Result> => blind().then(render);
+  const result = await discreetly(
+    (isMasked) => (isMasked ? renderMasked() : render(texts)),
+    withoutDecryptedValues({ secrets, files: decrypted }),
+  );
+  if (secrets.length === 0) return { result };
+  try {
+    return { result, blind: await renderMasked() };
+  } catch (error) {
+    if (error instanceof RenderError) return { result };
     throw error;
-  };
-  const [result, other] = [await render(texts).catch(refusal), await blind().then(render).catch(refusal)];
-  if (!(result instanceof RenderError))
-    return other instanceof RenderError ? { result } : { result, blind: other };
-  if (other instanceof RenderError) throw other;
-  throw (await import('../../source/sops/decryption.ts')).undisclosed(decrypted);
+  }
 }

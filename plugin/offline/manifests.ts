@@ -75,13 +75,16 @@ export async function readLocal(
 }
 
 /** Reads a plain folder or archive as the controller does. */
-async function manifestsAt(place: Place, content: ReleaseContent): Promise<TextFile[]> {
+async function manifestsAt(place: PathOnDisk, content: ReleaseContent): Promise<TextFile[]> {
   const files = await plainFilesAt(place, content);
   return files.map((file) => ({ path: join(place.root, file.path), text: manifestText(file.content) }));
 }
 
 /** @returns paths relative to the root of the place */
-export async function plainFilesAt({ root, path }: Place, content: ReleaseContent): Promise<SourceFile[]> {
+export async function plainFilesAt(
+  { root, path }: PathOnDisk,
+  content: ReleaseContent,
+): Promise<SourceFile[]> {
   const tree = isArchive(root) ? await treeOf(archiveAt(root)) : diskTree(root, ['.git', 'node_modules']);
   const files = manifestsBelow(await plainFilesIn(tree, { ...content, path }), path);
   if (files.length === 0) throw noManifests(join(root, path));
@@ -134,8 +137,8 @@ async function madeOffline(
     ...blinding
   }: { spec: Release['spec'] | undefined } & Required<Pick<Keys, 'isBlind' | 'blinds'>>,
 ): Promise<Omit<OfflineManifests, 'blind'>> {
-  const [{ runPipeline }, { decryptedTexts, ownKeys }, { Decryption }] = await Promise.all([
-    import('../../client/render/pipeline.ts'),
+  const [{ renderContentOffline }, { decryptedTexts, ownKeys }, { Decryption }] = await Promise.all([
+    import('../../client/render/offline.ts'),
     import('../../client/render/ownKeys.ts'),
     import('../../source/sops/decryption.ts'),
   ]);
@@ -151,12 +154,11 @@ async function madeOffline(
   };
   const hide = (values: readonly string[]): void => values.forEach((value) => result.secrets.push(value));
   for (const { release, files } of local.contents) {
-    const { metadata, spec } = release;
-    const { variables: given, helm } = spec.content ?? {};
-    const variables = given && new Map(Object.entries(given));
-    const { texts, notes, decrypted } = await runPipeline(
-      { metadata, spec: offline(spec) },
-      { files, parts, variables },
+    const { apiVersion, kind, metadata, spec } = release;
+    const { helm } = spec.content ?? {};
+    const { texts, notes, decrypted } = await renderContentOffline(
+      { apiVersion, kind, metadata, spec: offline(spec) },
+      { files, parts },
       { hide },
     );
     result.texts.push(...texts);
@@ -178,14 +180,14 @@ function offline(spec: Release['spec']): Release['spec'] {
 }
 
 /** Content at a path below a folder. */
-export interface Place {
+export interface PathOnDisk {
   root: string;
   path: string;
   type: ContentType;
   note?: string;
 }
 
-export async function placeOf(root: string, spec: Release['spec'] | undefined): Promise<Place> {
+export async function placeOf(root: string, spec: Release['spec'] | undefined): Promise<PathOnDisk> {
   const { content = {} } = spec ?? {};
   const inner = safePath(content.path ?? '') ?? '';
   const path = inner !== '' && existsSync(join(root, inner)) ? inner : DEFAULTS.contentPath;
@@ -218,7 +220,11 @@ async function typeOf(name: string): Promise<ContentType> {
   return MARKS[mark ?? ''] ?? 'yaml';
 }
 
-async function contentAt(place: Place, release: Release | undefined, namespace: string): Promise<Content> {
+async function contentAt(
+  place: PathOnDisk,
+  release: Release | undefined,
+  namespace: string,
+): Promise<Content> {
   const { type } = place;
   const name = join(place.root, place.path);
   const { content = {}, ...spec } = release?.spec ?? { source: {} };
@@ -231,7 +237,7 @@ async function contentAt(place: Place, release: Release | undefined, namespace: 
 
 /** Reads a chart, with the values files and the `file://` dependencies, which can be outside of its folder. */
 export async function chartAt(
-  { root, path }: Place,
+  { root, path }: PathOnDisk,
   { helm, sourceIgnore, overrideFiles = [] }: NonNullable<Release['spec']['content']>,
 ): Promise<{ files: SourceFile[]; path: string }> {
   const { files: rules, isIgnored } = await ignoredInSource(diskTree(root), path, sourceIgnore);
@@ -269,7 +275,7 @@ export async function chartAt(
  * @returns files relative to a folder above all of them, and the absolute paths of those that are known to be used
  */
 export async function kustomizationAt(
-  { root, path }: Omit<Place, 'type'>,
+  { root, path }: Omit<PathOnDisk, 'type'>,
   content: ReleaseContent,
 ): Promise<{ files: SourceFile[]; path: string; used: string[] }> {
   const { Stage } = await import('../../source/kustomize/stage.ts');

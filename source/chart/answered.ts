@@ -6,7 +6,7 @@ import { answer, asIfOfHelm, type ChartCluster, editedOn, MAX_ANSWERS, objectsOn
 import type { ChartSteps } from './steps.ts';
 import type { Surveyed, TemplateStep } from './stepData.ts';
 
-export type Step = Omit<TemplateStep, 'answers' | 'secrets' | 'running'> &
+export type UnansweredStep = Omit<TemplateStep, 'answers' | 'secrets' | 'running'> &
   Partial<Pick<TemplateStep, 'running'>>;
 
 /** What runs helm, and what answers its questions. */
@@ -28,7 +28,7 @@ const MAX_MS = 120_000;
 /** Runs helm until it has no more questions. */
 export async function answered(
   release: Pick<Release, 'metadata'>,
-  step: Step,
+  step: UnansweredStep,
   { steps, cluster, hide, blind, isBlind = blind !== undefined }: Answering,
 ): Promise<ChartOutput & Surveyed> {
   const answers = new Map<string, string>();

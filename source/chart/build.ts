@@ -9,7 +9,7 @@ import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import { knownRender } from '../../engine/status/chartStatus.ts';
 import { asksCluster, CHART_FORMAT, occasionOf, type WantedChart } from '../../engine/status/installation.ts';
 import { type FirstRender, renderForCluster } from './installation.ts';
-import { answered, type Answering, type Step } from './answered.ts';
+import { answered, type Answering, type UnansweredStep } from './answered.ts';
 import type { ChartCluster } from './cluster.ts';
 import { helmRecordOf } from './helmRecords.ts';
 import type { ChartWork } from './files.ts';
@@ -168,7 +168,7 @@ function stepFor(
   { source, work, identified }: Identity,
   cluster: ChartCluster | undefined,
   { revision, format }: Occasion,
-): Step {
+): UnansweredStep {
   const apiVersions = [...work.input.apiVersions, ...identified.types];
   apiVersions.push(...subresourceTypes(cluster, format).filter((name) => !apiVersions.includes(name)));
   return {
@@ -190,7 +190,7 @@ function subresourceTypes(cluster: ChartCluster | undefined, format = 0): string
 /** The output of an input that has no stored one. Other renders of this process may use it. */
 async function firstOutput(
   release: Owner,
-  step: Step,
+  step: UnansweredStep,
   { input, repeatable, ...context }: ChartContext & { input: string },
 ): Promise<ChartOutput & Surveyed> {
   const id = JSON.stringify([
@@ -210,7 +210,7 @@ async function firstOutput(
 /** The stored output, or a new one with its random values: for a revert, and if the chart keeps an edit of an object that it looks up. */
 async function laterOutput(
   release: Owner,
-  step: Step,
+  step: UnansweredStep,
   {
     digest,
     isRevert,

@@ -1,6 +1,5 @@
 import pMap from 'p-map';
 import { groupOf, versionOf, withoutManagedFields, type KubeObject } from '../../api/object.ts';
-import { masked } from '../../engine/render/job.ts';
 import { answerOf, type Lookup } from '../../engine/chart/lookups.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { isSecretObject } from '../../engine/source/secretObject.ts';
@@ -18,6 +17,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import { lastOtherManager } from '../../engine/drift/mark.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { isDefinition } from '../../engine/objects/types.ts';
+import { masked } from '../../engine/render/masked.ts';
 
 /** The cluster that a chart is rendered for. */
 export interface ChartCluster {

@@ -1,11 +1,11 @@
 import { RenderError } from '../../engine/objects/errors.ts';
-import { maskedFlag, maskedValues } from '../../engine/render/chartValues.ts';
+import { maskerOf } from '../../engine/render/chartValues.ts';
 import { buildChart, type BuiltChart, type ChartContext } from './build.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
-import { masked } from '../../engine/render/job.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { FetchedValues } from '../read/read.ts';
+import { discreetly, masked } from '../../engine/render/masked.ts';
 
 type Build = Parameters<typeof buildChart>;
 
@@ -23,27 +23,30 @@ export async function buildDiscreetly(
     seen = seen.concat(found);
     context.hide(found);
   };
-  try {
-    return await buildChart(release, { source, work }, { ...context, hide });
-  } catch (error) {
-    if (!(error instanceof ChartRejected) || seen.length === 0 || context.blind !== undefined) throw error;
-    const texts = work.input.values.map((text) => (values.secret.has(text) ? maskedValues(text) : text));
-    const flags = (work.flags ?? []).map((flag) => (values.secret.has(flag) ? maskedFlag(flag) : flag));
+  const buildMasked = (): Promise<BuiltChart> => {
+    const mask = maskerOf(values.secret);
+    const input = { ...work.input, values: work.input.values.map(mask.text) };
     const passwords = work.passwords && ('masked' as const);
-    const other = { source, work: { ...work, flags, passwords, input: { ...work.input, values: texts } } };
-    const again = await buildChart(release, other, { ...context, hide: () => undefined, isBlind: true }).then(
-      () => undefined,
-      rejectionIn,
-    );
-    if (again === error.message) throw error;
-    const redacted = new Redaction(seen).apply(error.message);
-    const isSame = redacted === new Redaction(seen.map(masked)).apply(again ?? '');
-    throw new ChartRejected(isSame ? redacted : undisclosed(error.message, again));
-  }
+    const other = { ...work, flags: (work.flags ?? []).map(mask.flag), passwords, input };
+    return buildChart(release, { source, work: other }, { ...context, hide: () => undefined, isBlind: true });
+  };
+  return await discreetly(
+    (isMasked) => (isMasked ? buildMasked() : buildChart(release, { source, work }, { ...context, hide })),
+    {
+      mayQuote: (error) => error instanceof ChartRejected && seen.length > 0 && context.blind === undefined,
+      instead: (second, first) => {
+        const again = second && rejectionIn(second);
+        if (again === first.message) return first;
+        const redacted = new Redaction(seen).apply(first.message);
+        const isSame = redacted === new Redaction(seen.map(masked)).apply(again ?? '');
+        return new ChartRejected(isSame ? redacted : undisclosed(first.message, again));
+      },
+    },
+  );
 }
 
 /** Other values can also make the chart look up what it may not, which says nothing about the first error. */
-function rejectionIn(error: unknown): string | undefined {
+function rejectionIn(error: Error): string | undefined {
   if (error instanceof ChartRejected) return error.message;
   if (error instanceof RenderError || error instanceof SourceError) return undefined;
   throw error;

@@ -9,7 +9,7 @@ import { givenIn, hasInstallHooks, ownTypes, readsRevision, typesAskedFor } from
 import { MAX_MISSING_TYPES } from '../../api/limits.ts';
 import { withOwnSchemas } from '../../engine/chart/valuesSchema.ts';
 import { aboutChart } from '../../engine/chart/notes.ts';
-import type { Step, IdentifyStep, Identified, OfHelm } from './stepData.ts';
+import type { ChartStep, IdentifyStep, Identified, OfHelm } from './stepData.ts';
 
 export async function identify(
   step: IdentifyStep,
@@ -35,7 +35,10 @@ export async function identify(
   };
 }
 
-export function compareWithRecord({ record }: Step, { files, folder, input }: Chart): OfHelm | undefined {
+export function compareWithRecord(
+  { record }: ChartStep,
+  { files, folder, input }: Chart,
+): OfHelm | undefined {
   if (record === undefined) return undefined;
   const recorded = readRecord(record.data);
   if (record.isElsewhere && recorded?.namespace !== input.namespace) return undefined;

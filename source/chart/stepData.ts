@@ -10,14 +10,14 @@ import type { ChartWork } from './files.ts';
 import type { ChartState } from './template.ts';
 import type { About } from '../../engine/chart/notes.ts';
 
-export interface Step {
+export interface ChartStep {
   source: Files & ChartParts;
   work: ChartWork;
   /** The Helm release that is taken over. */
   record: HelmRecord | undefined;
 }
 
-export interface IdentifyStep extends Step {
+export interface IdentifyStep extends ChartStep {
   /** Id of the last request to render again. */
   rerender: string | undefined;
   hasCluster: boolean;
@@ -56,7 +56,7 @@ export interface OfHelm {
   sought: Sought[];
 }
 
-export interface TemplateStep extends Step, ChartState {
+export interface TemplateStep extends ChartStep, ChartState {
   /** Values of the Secrets among the answers. */
   secrets: readonly string[];
   /** The stored output of the same input. With `lookups`, the step only renders if an object of these kinds is edited. */

@@ -4,7 +4,7 @@ import type { ApiResource } from '../../kube/resource.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { findLive } from '../../kube/find.ts';
 import type { Remote, RemoteContent } from '../remote/remote.ts';
-import type { Place } from './secretOf.ts';
+import type { NamespaceReader } from './secretOf.ts';
 import { unreadable } from './unreadable.ts';
 import { isUnserved } from '../../kube/transport/errors.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
@@ -37,7 +37,7 @@ export function fluxResource(kind: FluxSource['kind']): ApiResource {
 /** The artifact that the source-controller of Flux has stored for a source. */
 export async function fluxRemoteOf(
   { kind, name }: FluxSource,
-  { client, namespace }: Place,
+  { client, namespace }: NamespaceReader,
 ): Promise<Remote> {
   const what = `${kind} ${name} in ${namespace}`;
   const find = (version: string): Promise<FluxObject | undefined> =>

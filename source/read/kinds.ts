@@ -4,7 +4,7 @@ import { labelSelectorText } from '../../kube/find.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import type { Remote } from '../remote/remote.ts';
 import { fluxRemoteOf, fluxResource } from './flux.ts';
-import { secretOf, type Place, readTrust } from './secretOf.ts';
+import { secretOf, type NamespaceReader, readTrust } from './secretOf.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
 /** Objects in the namespace of a Release: one by its name, or several by their labels. */
@@ -16,7 +16,7 @@ interface SourceKind<Spec> {
   /** What `open` reads from the cluster. */
   watched: (spec: Spec) => Watched[];
   /** The content if it is in the cluster, otherwise how to fetch it. Fetchers are loaded when they are used. @throws SourceError */
-  open: (spec: Spec, place: Place) => Promise<Fetched | Remote>;
+  open: (spec: Spec, place: NamespaceReader) => Promise<Fetched | Remote>;
 }
 
 type Specs = { [Kind in keyof Source]-?: NonNullable<Source[Kind]> };
@@ -125,7 +125,7 @@ export function watchedFor({ source, content = {} }: ReleaseSpec): Watched[] {
 }
 
 /** Reads the content of a source that is in the cluster, or the credentials of one that is outside. @throws SourceError */
-export async function openSource(source: Source, place: Place): Promise<Fetched | Remote> {
+export async function openSource(source: Source, place: NamespaceReader): Promise<Fetched | Remote> {
   const opened = await withKind(source, (kind, spec) => kind.open(spec, place));
   if (opened !== undefined) return opened;
   throw new SourceError(`spec.source names no source: set one of ${Object.keys(KINDS).join(', ')}`);

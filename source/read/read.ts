@@ -18,7 +18,7 @@ import {
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive, findObjects, labelSelectorText } from '../../kube/find.ts';
 import { CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
-import type { Place } from './secretOf.ts';
+import type { NamespaceReader } from './secretOf.ts';
 import { unreadable } from './unreadable.ts';
 
 /**
@@ -27,7 +27,7 @@ import { unreadable } from './unreadable.ts';
  */
 export async function fetchConfigMaps(
   source: ConfigMapSource,
-  { client, namespace }: Place,
+  { client, namespace }: NamespaceReader,
 ): Promise<Fetched> {
   const at = { namespace, labelSelector: labelSelectorText(source.selector ?? {}) };
   const sought = { ...source, namespace, limit: MAX_CONFIG_MAPS };

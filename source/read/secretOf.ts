@@ -13,7 +13,7 @@ import type { Verify } from '../../api/release.ts';
 /** The credentials of a source outside of the cluster. @throws SourceError if its Secret does not exist, or its URL has any */
 export async function secretOf(
   { url, secretRef }: { url: string; secretRef?: { name: string } },
-  place: Place,
+  place: NamespaceReader,
 ): Promise<SourceSecret | undefined> {
   refuseCredentials(url);
   if (secretRef !== undefined) return await readSecret(place, secretRef.name);
@@ -22,7 +22,10 @@ export async function secretOf(
 }
 
 /** Who may sign a source; undefined if it needs no signature. @throws SourceError if its Secret does not exist */
-export async function readTrust({ verify }: { verify?: Verify }, place: Place): Promise<Trust | undefined> {
+export async function readTrust(
+  { verify }: { verify?: Verify },
+  place: NamespaceReader,
+): Promise<Trust | undefined> {
   if (verify === undefined) return undefined;
   const { secretRef, ...others } = verify;
   const secret = secretRef && (await readSecret(place, secretRef.name, 'verify'));
@@ -44,7 +47,7 @@ function refuseCredentials(address: string): void {
   );
 }
 
-async function readSecret(place: Place, name: string, field = 'secretRef'): Promise<SourceSecret> {
+async function readSecret(place: NamespaceReader, name: string, field = 'secretRef'): Promise<SourceSecret> {
   const what = `Secret ${name} in ${place.namespace} (from ${field})`;
   const data = await secretData(place, name, what);
   if (data === undefined) throw new SourceError(`${what} does not exist: create it, or correct the name`);
@@ -55,7 +58,7 @@ async function readSecret(place: Place, name: string, field = 'secretRef'): Prom
 }
 
 /** Where the objects of a source are, and who reads them. */
-export interface Place {
+export interface NamespaceReader {
   client: KubeClient;
   namespace: string;
 }
@@ -65,7 +68,7 @@ export interface Place {
  * @throws SourceError that names it as `what`
  */
 export async function secretData(
-  { client, namespace }: Place,
+  { client, namespace }: NamespaceReader,
   name: string,
   what: string,
 ): Promise<[string, string][] | undefined> {

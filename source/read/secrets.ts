@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import pMap from 'p-map';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import { isArchive } from '../../engine/source/files.ts';
-import { secretData, type Place } from './secretOf.ts';
+import { secretData, type NamespaceReader } from './secretOf.ts';
 
 const CONCURRENCY = 4;
 
 /** Reads the files in Secrets (docs/reference/source-kinds.md, "secret"). @throws SourceError if one of them cannot be read */
-export async function fetchSecrets(names: readonly string[], place: Place): Promise<Fetched> {
+export async function fetchSecrets(names: readonly string[], place: NamespaceReader): Promise<Fetched> {
   const read = async (name: string): Promise<[string, string][]> => {
     const what = `the source Secret ${name} in ${place.namespace}`;
     const data = await secretData(place, name, what);

@@ -1,9 +1,9 @@
-import { problem, RenderError } from '../../engine/objects/errors.ts';
-import { isEncrypted, withoutKey } from '../../engine/source/encrypted.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
+import { isEncrypted, withoutDecryptedValues, withoutKey } from '../../engine/source/encrypted.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
-import { firstLines } from '../../api/text.ts';
+import { discreetly } from '../../engine/render/masked.ts';
 
 /** Decrypts the files that one render reads (docs/reference/sops.md, "What is decrypted"). */
 export class Decryption {
@@ -50,20 +50,9 @@ export async function withDecryption<Result>(
   work: (decryption: Decryption) => Promise<Result>,
 ): Promise<{ result: Result; secrets: string[]; files: string[] }> {
   const decryption = new Decryption(keys);
-  try {
-    return { result: await work(decryption), secrets: decryption.secrets, files: decryption.files };
-  } catch (error) {
-    if (!(error instanceof RenderError) || keys === undefined || decryption.secrets.length === 0) throw error;
-    await work(new Decryption({ ...keys, isBlind: true }));
-    throw undisclosed(decryption.files);
-  }
-}
-
-/** The error of a render that only fails with the decrypted values. */
-export function undisclosed(files: readonly string[]): RenderError {
-  return problem(
-    files.length === 0 ? 'the values files' : firstLines([...new Set(files)], 5).join(', '),
-    'the source cannot be rendered with the values that SOPS has encrypted here, which are not shown',
-    'check them with `sops decrypt`: quotes, line breaks, and `${`, which starts a variable',
+  const result = await discreetly(
+    (isMasked) => work(isMasked ? new Decryption(keys && { ...keys, isBlind: true }) : decryption),
+    withoutDecryptedValues(decryption),
   );
+  return { result, secrets: decryption.secrets, files: decryption.files };
 }

@@ -12,12 +12,12 @@ import {
   visit,
 } from 'yaml';
 import { problem } from '../../engine/objects/errors.ts';
-import { masked } from '../../engine/render/job.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
 import { type Metadata, Seal, type Value } from './seal.ts';
 import { isForOperator } from '../../engine/source/encrypted.ts';
 import { withQuickWords } from '../../engine/render/quickWords.ts';
 import { readEnvelope, unflattened } from './envelope.ts';
+import { masked } from '../../engine/render/masked.ts';
 
 /** A decrypted file, and the values that were encrypted in it. */
 export interface Opened {

@@ -4,7 +4,7 @@ import { SECRETS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
 import type { Log } from '../../runtime/program/log.ts';
 import { fromData, type Material, namesOf, toData, validityOf } from './material.ts';
-import { nextStep, type Step } from './schedule.ts';
+import { nextStep, type CertificateStep } from './schedule.ts';
 import type { SecretWatch } from './secret.ts';
 import { newPath, takeStep } from './steps.ts';
 
@@ -62,7 +62,11 @@ export class CertificateKeeper {
     return undefined;
   }
 
-  async #take(step: Step, material: Material | undefined, secret: DataObject | undefined): Promise<void> {
+  async #take(
+    step: CertificateStep,
+    material: Material | undefined,
+    secret: DataObject | undefined,
+  ): Promise<void> {
     const { names, lifetimeMs, now, log } = this.#options;
     const made = await takeStep(step, material, { names, lifetimeMs }, now());
     try {

@@ -18,10 +18,10 @@ const RECHECK_MS = 60_000;
  * `create`: create everything; `issue`: issue a serving certificate; `announce`: create the next authority;
  * `promote`: replace the authority with the next one.
  */
-export type Step = 'create' | 'issue' | 'announce' | 'promote';
+export type CertificateStep = 'create' | 'issue' | 'announce' | 'promote';
 
 export interface Due {
-  step: Step;
+  step: CertificateStep;
   /** Milliseconds since the epoch. */
   atMs: number;
 }

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { createAuthority, issueServing } from './issue.ts';
 import { type KeyPair, type Material, namesOf } from './material.ts';
-import { AUTHORITY_LIFETIMES, type Circumstances, type Step } from './schedule.ts';
+import { AUTHORITY_LIFETIMES, type Circumstances, type CertificateStep } from './schedule.ts';
 
 /** @returns the certificates after the step */
 export async function takeStep(
-  step: Step,
+  step: CertificateStep,
   material: Material | undefined,
   { names, lifetimeMs }: Pick<Circumstances, 'names' | 'lifetimeMs'>,
   now: Date,

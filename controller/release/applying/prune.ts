@@ -11,8 +11,8 @@ import { Halt } from '../../base/halt.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
-import type { Obstacle } from '../../waves/deleter.ts';
 import { deciderFor, markLeaving } from '../asking/verdicts.ts';
+import type { Obstacle } from '../../waves/deleteRequests.ts';
 
 /** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
 const WAIT_MS = 10_000;

@@ -22,7 +22,7 @@ export type Preparation = Findings<'attempt' | 'rollout' | 'waves'> & Observed;
 /** What the steps have found so far. */
 export type Prepared = Decided & Preparation;
 
-export type Step = (rolling: Rolling, found: Prepared) => Preparation | Promise<Preparation>;
+export type PreparingStep = (rolling: Rolling, found: Prepared) => Preparation | Promise<Preparation>;
 
 /** Begins an attempt if the render is neither applied nor under way. */
 export async function openAttempt(

@@ -103,6 +103,7 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
     before.application === now.application &&
     before.next === now.next &&
     before.uid === now.uid &&
+    before.standIn === now.standIn &&
     before.isFirst === now.isFirst &&
     before.isRetried === now.isRetried &&
     before.isUnproven === now.isUnproven &&

@@ -4,13 +4,13 @@ import { sinceMs } from '../members/clock.ts';
 import type { Update } from '../members/updates.ts';
 import { closedWindow } from '../state/holds.ts';
 import { isWatched, type Look, soakMsOf } from './look.ts';
-import type { Step } from './wave.ts';
+import type { RolloutChange } from './wave.ts';
 
 /**
  * Schedules the members that come before the next wave, which then soaks with them.
  * @returns undefined if there are none
  */
-export function earlyStep(look: Look): Step | undefined {
+export function earlyStep(look: Look): RolloutChange | undefined {
   const { gate, status, clock } = look;
   const updates = scheduleEarly(look);
   if (updates === gate.updates || updates.every((update, index) => update === gate.updates[index]))

@@ -11,7 +11,7 @@ import { scheduleBack } from '../evidence/outOfTurn.ts';
 import { isRetry, isUnreached } from '../state/write.ts';
 import { closedWindow } from '../state/holds.ts';
 import { endAdopted, expedite, STEPS } from './steps.ts';
-import { held, type Step } from './wave.ts';
+import { held, type RolloutChange } from './wave.ts';
 import { afterOutage } from './outage.ts';
 import type { Update } from '../members/updates.ts';
 import { mayStoreLater, writesFor } from './storing.ts';
@@ -66,7 +66,7 @@ function isIrreversible(
 }
 
 /** A paused rollout takes no step. No member is updated during a pause or outside of the time windows of the Fleet. */
-function takeStep(look: Look): Step {
+function takeStep(look: Look): RolloutChange {
   const { status, clock, gate, rollout } = look;
   if (status.state === 'Paused')
     return { updates: cancelUnsent(gate.updates, rollout), status: afterOutage(look) };
@@ -78,7 +78,7 @@ function takeStep(look: Look): Step {
 }
 
 /** A reason to pause comes first. An expedited rollout skips the steps of its waves. */
-function nextStep(look: Look): Step {
+function nextStep(look: Look): RolloutChange {
   const { status, rollout, gate, hold, schedule } = look;
   if (look.situation.ofSet?.isOver === true && hold !== undefined) return held(look, hold);
   const reason = reasonToPause(look);

@@ -13,10 +13,10 @@ import { scheduleSick } from '../evidence/outOfTurn.ts';
 import { lostTraffic } from '../evidence/traffic.ts';
 import { isDue, type LiveUpdate } from '../members/updates.ts';
 import { MAX_ANSWER_AGE_MS } from '../state/situation.ts';
-import { completeWave, type Step, waitingFor } from './wave.ts';
+import { completeWave, type RolloutChange, waitingFor } from './wave.ts';
 
 /** One tick of a wave whose members run the version: the gate has to hold for its soak, without a break. */
-export function soak(look: Look): Step {
+export function soak(look: Look): RolloutChange {
   const { gate, clock, behind, canary } = look;
   if (areTooManyUnreachable(behind)) return startOver(look, tooManyAway(behind));
   if (!gate.isPassed) return gateFails(look);
@@ -48,7 +48,7 @@ export function soak(look: Look): Step {
   return endSoak(look, witnesses);
 }
 
-function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Step {
+function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): RolloutChange {
   const { live, schedule, situation, rollout } = look;
   const { wave } = schedule;
   const members = witnesses ?? live.filter((update) => update.wave === wave);
@@ -67,7 +67,7 @@ function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Step
 }
 
 /** No member of the canary runs the version and passes the gate. */
-function withoutWitness(look: Look, candidates: readonly LiveUpdate[]): Step {
+function withoutWitness(look: Look, candidates: readonly LiveUpdate[]): RolloutChange {
   const { rollout, gate, clock, schedule } = look;
   const hopeful = candidates.find(({ record }) => record.state !== 'Failed');
   if (hopeful === undefined) return noCanary(look);
@@ -85,7 +85,7 @@ function withoutWitness(look: Look, candidates: readonly LiveUpdate[]): Step {
 }
 
 /** Pauses a rollout whose canary has no member left that could prove the version. */
-export function noCanary(look: Look): Step {
+export function noCanary(look: Look): RolloutChange {
   const { gate, schedule, rollout } = look;
   const where = schedule.wave === 0 ? 'the own accounts' : `wave ${schedule.wave}`;
   const members = gate.updates.flatMap(({ wave, member }) =>
@@ -111,7 +111,7 @@ function returnedMember({ live, schedule, rollout }: Look): LiveUpdate | undefin
   });
 }
 
-export function gateFails(look: Look): Step {
+export function gateFails(look: Look): RolloutChange {
   const { failing } = look.gate;
   const first = failing.find(({ update }) => update.record.passed === true) ?? failing[0];
   const who = first === undefined ? '' : `: ${first.update.member.key} ${whyLate(first.update, look)}`;
@@ -137,7 +137,7 @@ export function lastFailedBy(failing: Failing, { status, clock }: Look): ReturnT
 }
 
 /** A soak may outlast the deadline of its wave, but after the deadline it does not start again. */
-function startOver(look: Look, message: string, step?: 'Updating'): Step {
+function startOver(look: Look, message: string, step?: 'Updating'): RolloutChange {
   const { healthyFrom: _, ...clock } = look.clock;
   const waiting = waitingFor(look, 'Gate', message);
   if (isPastDeadline(look))
@@ -149,7 +149,7 @@ function withNewDeadline(look: Look): Look {
   return { ...look, clock: { ...look.clock, deadlineFrom: look.clock.now } };
 }
 
-function startSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Step {
+function startSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): RolloutChange {
   const { clock, schedule, situation, canary, status } = look;
   const { lastFailed } = status;
   const again =

@@ -17,11 +17,11 @@ import {
 } from '../evidence/schedule.ts';
 import { gateFails, noCanary, soak } from './soak.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
-import { completeWave, endRollout, held, isLeftBehind, type Step, waitingFor } from './wave.ts';
+import { completeWave, endRollout, held, isLeftBehind, type RolloutChange, waitingFor } from './wave.ts';
 import { awaitGate, troubleOf } from './wait.ts';
 
 /** How the current wave continues. */
-export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) => Step>> = {
+export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) => RolloutChange>> = {
   Waiting: (look) => {
     const { gate, schedule, hold, situation } = look;
     const { members, unmeasured, isEnough } = measure(gate.updates, schedule);
@@ -84,7 +84,11 @@ function isIdle(due: readonly LiveUpdate[], { rollout, schedule, live }: Look): 
 }
 
 /** Records that members run the version already, and goes on. */
-function asFound(look: Look, found: readonly LiveUpdate[], next: (look: Look) => Step): Step {
+function asFound(
+  look: Look,
+  found: readonly LiveUpdate[],
+  next: (look: Look) => RolloutChange,
+): RolloutChange {
   const those = new Set<Update>(found.filter(({ record }) => record.state !== 'Converged'));
   const updates = look.gate.updates.map((update): Update =>
     those.has(update) ? { ...update, record: { ...update.record, state: 'Converged' } } : update,
@@ -93,7 +97,7 @@ function asFound(look: Look, found: readonly LiveUpdate[], next: (look: Look) =>
 }
 
 /** Ends the first rollout of a Fleet that has adopted its version meanwhile. */
-export function endAdopted(look: Look): Step | undefined {
+export function endAdopted(look: Look): RolloutChange | undefined {
   const { live, schedule } = look;
   const { spec } = look.rollout;
   if (spec.completedBefore || !schedule.completed.includes(spec.version) || live.length === 0)
@@ -102,7 +106,7 @@ export function endAdopted(look: Look): Step | undefined {
 }
 
 /** Updates all members at once, without the gate. */
-export function expedite(look: Look): Step {
+export function expedite(look: Look): RolloutChange {
   const { gate, live, schedule, hold } = look;
   const updates = hold === undefined ? scheduleAll(gate.updates, schedule) : gate.updates;
   const open = updates
@@ -123,7 +127,7 @@ function isDoneAtOnce({ record, member }: LiveUpdate, { rollout }: Look): boolea
 }
 
 /** A version that is new to the Fleet does not complete before a pod is ready with it. */
-function withoutWitness(look: Look): Step | undefined {
+function withoutWitness(look: Look): RolloutChange | undefined {
   const { gate, live, rollout, status } = look;
   const isTaken = gate.updates.some(({ record }) => record.state === 'Converged');
   if (!isTaken || rollout.spec.completedBefore || status.canary?.provenBy !== undefined) return undefined;
@@ -141,7 +145,7 @@ function updating(
   look: Look,
   { before, updates }: Record<'before' | 'updates', readonly Update[]>,
   message: string,
-): Step {
+): RolloutChange {
   const { clock } = look;
   const hasScheduled = updates.some((update, index) => update !== before[index]);
   const deadline = hasScheduled ? { clock: { ...clock, deadlineFrom: clock.now } } : {};
@@ -168,7 +172,7 @@ function isBeforeCanary({ rollout, schedule }: Look): boolean {
 }
 
 /** An empty wave completes at once, unless it should have proven the version. */
-function emptyWave(look: Look): Step {
+function emptyWave(look: Look): RolloutChange {
   const { gate, schedule, canary, rollout } = look;
   if (rollout.spec.completedBefore) return completeWave(look);
   const hasOwn =

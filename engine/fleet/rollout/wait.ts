@@ -9,7 +9,7 @@ import { isLive, type LiveUpdate } from '../members/updates.ts';
 import { whyLate } from './late.ts';
 import { isWatched, type Look, soakingWave, soakMsOf, soakOf, type StatusChange } from './look.ts';
 import { lastFailedBy } from './soak.ts';
-import { held, isLeftBehind, type Step, waitingFor } from './wave.ts';
+import { held, isLeftBehind, type RolloutChange, waitingFor } from './wave.ts';
 import { lostProof } from './pause.ts';
 
 /** Why the gate does not hold. Only a failure counts toward the deadline while something else holds the wave. */
@@ -24,7 +24,7 @@ interface Trouble {
  * One tick of a wave that has not begun, or that was held in its middle.
  * @returns undefined if the gate has held for long enough, and nothing else holds the wave
  */
-export function awaitGate(look: Look, hold: Hold | undefined): Step | undefined {
+export function awaitGate(look: Look, hold: Hold | undefined): RolloutChange | undefined {
   const { clock, status, situation, gate } = look;
   const isGated = isWatched(look) && gate.updates.some(({ record }) => record.state !== 'Waiting');
   if (!isGated) return hold && held(look, hold);

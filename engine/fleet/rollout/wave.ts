@@ -8,14 +8,14 @@ import { areTooManyUnreachable } from '../evidence/budget.ts';
 import type { Hold } from '../members/hold.ts';
 
 /** What a tick changes in a rollout. */
-export interface Step {
+export interface RolloutChange {
   status: StatusChange;
   /** Absent if the tick schedules nothing. */
   updates?: readonly Update[];
 }
 
 /** @param proof the canary, if this wave has proven the version */
-export function completeWave(look: Look, proof?: Canary): Step {
+export function completeWave(look: Look, proof?: Canary): RolloutChange {
   const { rollout, schedule, status, clock, situation } = look;
   const wave = schedule.wave + 1;
   const canary = proof && { canary: proof };
@@ -36,7 +36,7 @@ export function completeWave(look: Look, proof?: Canary): Step {
   };
 }
 
-export function endRollout({ gate, clock, situation, rollout: { spec } }: Look): Step {
+export function endRollout({ gate, clock, situation, rollout: { spec } }: Look): RolloutChange {
   const isTaken = spec.joining === true || gate.updates.some(({ record }) => record.state === 'Converged');
   const following = situation.members.filter(
     (member) =>
@@ -54,7 +54,7 @@ export function endRollout({ gate, clock, situation, rollout: { spec } }: Look):
 }
 
 /** The deadline begins again when the hold ends. */
-export function held(look: Look, { for: what, message, until }: Hold): Step {
+export function held(look: Look, { for: what, message, until }: Hold): RolloutChange {
   const { waiting } = waitingFor(look, what, message);
   return {
     status: {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { API_VERSION } from '../../../api/group.ts';
 import { dataRoutes } from '../../../client/dashboard/routes.ts';
-import { type Verb, VERBS } from '../../../plugin/verbs.ts';
+import { VERBS } from '../../../plugin/verbs.ts';
 import { NAME, type Releases } from '../../integration/controller/fixture.ts';
 import { dashboardOf } from '../../integration/dashboard/address.ts';
 import type { Convoy } from '../../integration/plugin/plugin.ts';
@@ -9,6 +9,7 @@ import { Repository } from '../../sources/repository.ts';
 import type { Receiver } from '../../support/receiver.ts';
 import type { Version } from './waysIn.ts';
 import { someOf } from '../../support/size.ts';
+import type { Verb } from '../../../plugin/verbs/verb.ts';
 
 /** Texts by where they are from. */
 export type Outputs = Record<string, string>;

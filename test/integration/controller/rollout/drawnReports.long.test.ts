@@ -7,7 +7,7 @@ import type { Release } from '../../../../api/release.ts';
 import { entriesOf } from '../../../../apply/stored/inventoryShards.ts';
 import { whyReport } from '../../../../client/why/whyReport.ts';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
-import { standingOf } from '../../../../engine/waves/clusterWave.ts';
+import { waveStandingOf } from '../../../../engine/waves/clusterWave.ts';
 import { releasePage } from '../../../../plugin/release/statusPage.ts';
 import { repeats, SEED } from '../../../support/size.ts';
 import { reconciles } from '../drift/reconcileRequests.ts';
@@ -87,7 +87,7 @@ async function lies(incident: Incident, release: Release) {
     'Ready although a postSync hook fails': ready?.reason === 'Applied' && source.includes('postSync'),
     'RolledBack, but the wanted version runs': ready?.reason === 'RolledBack' && state.web === wanted,
     'Healthy for a generation that is not applied':
-      standingOf(release)?.isHealthy === true &&
+      waveStandingOf(release)?.isHealthy === true &&
       state.web !== wanted &&
       !incident.isManual &&
       ready?.reason !== 'RolledBack',

@@ -198,10 +198,10 @@ describe('an unconfirmed Healthy', () => {
   test('counts as Progressing until two seconds have passed', () => {
     const object = applied({ unconfirmed: true });
     expect(healthOf(object)?.state).toBe('Progressing');
-    expect(object.recheckAt).toBe(3000);
-    expect(object.confirmPending(3000)).toBe('state');
+    expect(object.health.recheckAt).toBe(3000);
+    expect(object.health.confirmPending(3000)).toBe('state');
     expect(healthOf(object)).toMatchObject({ state: 'Healthy', since: 3000 });
-    expect(object.recheckAt).toBeUndefined();
+    expect(object.health.recheckAt).toBeUndefined();
   });
 
   test('is not confirmed by the event of the apply', () => {
@@ -217,7 +217,7 @@ describe('an unconfirmed Healthy', () => {
     object.seen(state({ version: 10, unconfirmed: true }), 1000);
     object.applied(state({ version: 10, unconfirmed: true }), SENT, 1001);
     expect(healthOf(object)?.state).toBe('Progressing');
-    expect(object.recheckAt).toBe(3001);
+    expect(object.health.recheckAt).toBe(3001);
   });
 
   test('is confirmed by a later event', () => {
@@ -365,7 +365,7 @@ test('only a change of health may wait for the review of rights', () => {
 describe('With stableFor', () => {
   function waiting(health?: ConstructorParameters<typeof TrackedObject>[1]): TrackedObject {
     const object = new TrackedObject(IDENTITY, health);
-    object.stableMs = 10_000;
+    object.health.stableMs = 10_000;
     object.beginApply();
     object.applied(state({ version: 10 }), SENT, 1000);
     return object;
@@ -375,17 +375,17 @@ describe('With stableFor', () => {
   test('an object is Healthy when it has been so for that long, whatever else changes', () => {
     const object = waiting();
     object.seen(state({ version: 11 }), 6000);
-    expect([stateOf(object), object.recheckAt]).toEqual(['Progressing', 11_000]);
-    expect(object.confirmPending(11_000)).toBe('state');
+    expect([stateOf(object), object.health.recheckAt]).toEqual(['Progressing', 11_000]);
+    expect(object.health.confirmPending(11_000)).toBe('state');
     object.seen(state({ version: 12 }), 12_000);
-    expect([stateOf(object), object.recheckAt]).toEqual(['Healthy', undefined]);
+    expect([stateOf(object), object.health.recheckAt]).toEqual(['Healthy', undefined]);
   });
 
   test('the time starts again after each loss of health', () => {
     const object = waiting();
     object.seen(state({ version: 11, state: 'Progressing' }), 6000);
     object.seen(state({ version: 12 }), 7000);
-    expect([stateOf(object), object.recheckAt]).toEqual(['Progressing', 17_000]);
+    expect([stateOf(object), object.health.recheckAt]).toEqual(['Progressing', 17_000]);
   });
 
   test('a restarted controller does not wait again for what was Healthy', () => {

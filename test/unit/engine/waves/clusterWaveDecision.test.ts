@@ -4,7 +4,7 @@ import { ORDER_MAX, ORDER_MIN, SYNC_STRATEGIES } from '../../../../api/annotatio
 import {
   type ClusterWavePlace,
   judgeClusterWave,
-  type Standing,
+  type WaveStanding,
 } from '../../../../engine/waves/clusterWave.ts';
 import { standing } from './clusterWaveSupport.ts';
 
@@ -15,7 +15,7 @@ const NOT_HEALTHY = { isHealthy: false };
 const NOT_APPLIED = { isApplied: false };
 
 /** Returns the names of the Releases that block the wave. */
-function awaited(place: ClusterWavePlace, others: Standing[]): string[] {
+function awaited(place: ClusterWavePlace, others: WaveStanding[]): string[] {
   const verdict = judgeClusterWave(place, others, 0);
   return verdict.gate === 'open' ? [] : verdict.failing.map(({ name }) => name);
 }
@@ -65,7 +65,7 @@ describe('A Release waits for', () => {
       ],
       ['1'],
     ],
-  ] as [string, ClusterWavePlace, [number, Partial<Standing>][], string[]][])(
+  ] as [string, ClusterWavePlace, [number, Partial<WaveStanding>][], string[]][])(
     '%s',
     (_, place, others, names) => {
       const standings = others.map(([wave, changes]) => standing(String(wave), { wave, ...changes }));

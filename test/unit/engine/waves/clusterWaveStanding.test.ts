@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Condition } from '../../../../api/release.ts';
-import { standingOf } from '../../../../engine/waves/clusterWave.ts';
+import { waveStandingOf } from '../../../../engine/waves/clusterWave.ts';
 import { CHANGED, conditionOf, CREATED, releaseOf } from './clusterWaveSupport.ts';
 
 const WELL = ['Ready True AllHealthy', 'Applied True Applied', 'Healthy True AllHealthy'];
@@ -11,7 +11,7 @@ function conditions(texts: readonly string[], generation = 2): Condition[] {
 
 function stateOf(found: Condition[] | undefined) {
   const { isApplied, isHealthy, why } =
-    standingOf(releaseOf('a', found === undefined ? {} : { conditions: found })) ?? {};
+    waveStandingOf(releaseOf('a', found === undefined ? {} : { conditions: found })) ?? {};
   return [isApplied, isHealthy, why];
 }
 
@@ -77,16 +77,16 @@ describe('The state of a Release for those with higher waves is correct if it is
   });
 
   test('being deleted, in which case it is ignored', () => {
-    expect(standingOf(releaseOf('a', { isGoing: true }))).toBeUndefined();
+    expect(waveStandingOf(releaseOf('a', { isGoing: true }))).toBeUndefined();
   });
 
   test('not ready, in which case the timeout starts at the last change of Applied', () => {
     const found = [conditionOf('Applied True Applied'), conditionOf('Healthy False Degraded', 2, CREATED)];
-    expect(standingOf(releaseOf('a', { conditions: found }))?.changedAt).toBe(Date.parse(CHANGED));
+    expect(waveStandingOf(releaseOf('a', { conditions: found }))?.changedAt).toBe(Date.parse(CHANGED));
   });
 
   test('without the Applied condition, in which case the timeout starts at its creation', () => {
-    expect(standingOf(releaseOf('a'))?.changedAt).toBe(Date.parse(CREATED));
+    expect(waveStandingOf(releaseOf('a'))?.changedAt).toBe(Date.parse(CREATED));
   });
 });
 
@@ -105,6 +105,6 @@ test.each([
     ]);
     const { spec, ...rest } = releaseOf('a', {});
     const status = { conditions: found, health: { healthy: 1, progressing: 0, degraded: 0, unknown: 0 } };
-    expect(standingOf({ ...rest, spec: { ...spec, suspend }, status })?.isCutOff).toBe(isCutOff);
+    expect(waveStandingOf({ ...rest, spec: { ...spec, suspend }, status })?.isCutOff).toBe(isCutOff);
   },
 );

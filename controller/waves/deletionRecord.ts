@@ -1,0 +1,62 @@
+import { describe, type ObjectKey } from '../../api/object.ts';
+import { entryKey } from '../../apply/stored/inventory.ts';
+import { report } from '../run/report.ts';
+import type { DeletionRun, Removed } from './deletionScope.ts';
+
+/** Why objects are deleted. */
+export type DeletionCause =
+  /** The source no longer has them. */
+  | 'Prune'
+  /** Their purge-order is reached. */
+  | 'Purge'
+  /** The Release is deleted. */
+  | 'Delete';
+
+const LEFT_BEHIND: Readonly<Record<DeletionCause, string>> = {
+  Prune: 'is no longer in the source, but left',
+  Purge: 'is to be purged, but left',
+  Delete: 'is left behind',
+};
+
+/** Records what has become of the objects of one deletion: in the inventory, in events and in metrics. */
+export class DeletionRecord {
+  /** Objects that are kept on purpose. */
+  readonly left: ObjectKey[] = [];
+  readonly #run: DeletionRun;
+  readonly #options: Pick<Removed, 'inventory'> & { cause: DeletionCause };
+
+  constructor(run: DeletionRun, options: Pick<Removed, 'inventory'> & { cause: DeletionCause }) {
+    this.#run = run;
+    this.#options = options;
+  }
+
+  /** The object is deleted. */
+  isGone(key: ObjectKey): void {
+    this.drop(key);
+    this.#run.services.metrics.deleted.inc();
+  }
+
+  /** The object stays on the cluster for good. */
+  leave(key: ObjectKey, why: string): void {
+    this.reportLeft(key, why);
+    this.left.push(entryKey(key));
+    // Nothing is kept for a cluster-scoped object, and the event must not repeat.
+    if (key.namespace === '') this.drop(key);
+  }
+
+  /** An object that is handed over has had its event. */
+  reportLeft(key: ObjectKey, why: string): void {
+    const { services, release } = this.#run;
+    const { cause, inventory } = this.#options;
+    if (inventory.get(key)?.handedOver === true) return;
+    const message = `${describe(key)} ${LEFT_BEHIND[cause]}: ${why}`;
+    report(services, release, { type: 'Warning', reason: 'LeftBehind', action: cause, message });
+  }
+
+  /** The inventory no longer lists it. */
+  drop(key: ObjectKey): void {
+    const { cause, inventory } = this.#options;
+    if (cause === 'Purge') inventory.purged(key);
+    else inventory.drop(key);
+  }
+}

@@ -1,0 +1,75 @@
+import type { Verb } from './verb.ts';
+
+/** The commands that change a Release and wait for the result. */
+export const APPLY_VERBS: readonly Verb[] = [
+  {
+    path: ['apply'],
+    positional: '[NAME]',
+    summary: 'Roll out files, a chart or a Git repository, and wait until it is healthy',
+    flags: [
+      ...['namespace', 'filename', 'local', 'values', 'reuse-values', 'reset-values'],
+      ...['set', 'set-string', 'set-json', 'set-literal', 'set-file'],
+      ...['chart', 'version', 'git', 'path', 'branch', 'type', 'secret-ref', 'sops-secret', 'remote'],
+      ...['health', 'deadline', 'stable-for', 'rollback', 'prune', 'create-namespace'],
+      ...['compatibility', 'delete-hooks', 'allow-empty'],
+      ...['wait', 'atomic', 'rerender', 'yes'],
+      ...['retry', 'take-ownership', 'force', 'timeout', 'dry-run', 'output'],
+    ] as const,
+    flagTexts: {
+      filename: 'Manifests, a folder, a kustomization, a chart, Releases, or - for stdin; repeatable',
+      version: 'Version of the chart, or tag in Git; also a range such as 6.x',
+      force: 'Also change a Release that Git, another Release or another tool manages',
+      timeout:
+        'Give up after this time (default 10m, or twice the deadline); with --wait or --atomic, the deadline',
+      wait: 'As in helm: check health, even if the Release has that switched off',
+      yes: 'Do not ask before data is deleted',
+      'dry-run': 'Show what would change, and change nothing',
+      output: 'yaml, json: print a Release with --chart or --git, and change nothing',
+    },
+    examples: [
+      ['apply shop -f deploy/ --local', 'Roll a folder out, on a cluster without Convoy'],
+      ['apply shop -f charts/shop --values prod.yaml --set image.tag=1.4.2', 'Roll a chart out'],
+      [
+        'apply podinfo --chart https://stefanprodan.github.io/podinfo/podinfo --version 6.x',
+        'Follow a chart',
+      ],
+      [
+        'apply shop --git https://git.example/shop.git --path deploy -o yaml',
+        'Print a Release, to commit it',
+      ],
+      ['apply -f shop.yaml', 'Apply the Releases in a file. Exit code 0: ready, 1: failed, 124: timed out'],
+    ],
+    load: async () => (await import('../apply/apply.ts')).apply,
+  },
+  {
+    path: ['rollback'],
+    positional: '<NAME>',
+    summary: 'Go back to the healthy version before the present one, and wait',
+    flags: ['namespace', 'to', 'reason', 'local', 'timeout'],
+    flagTexts: {
+      reason: 'Why, such as a ticket; shown in the status',
+      timeout: 'Give up after this time (default 10m)',
+    },
+    examples: [
+      ['rollback shop --reason INC-7', 'Go back one healthy version'],
+      ['rollback shop --to 3', 'Go back to version 3 of the history'],
+    ],
+    load: async () => (await import('../apply/rollback.ts')).rollback,
+  },
+  {
+    path: ['delete'],
+    positional: '<NAME>',
+    summary: 'Delete a Release and its objects, dependent ones first',
+    flags: ['namespace', 'local', 'yes', 'force', 'timeout', 'dry-run', 'ignore-not-found'],
+    flagTexts: {
+      force: 'Also delete a Release that another Release or another tool manages',
+      timeout: 'Give up after this time (default 10m)',
+      'dry-run': 'Only list what would be deleted',
+    },
+    examples: [
+      ['delete shop', 'List what goes and what stays, ask, and delete'],
+      ['delete shop --local --yes', 'The same on a cluster without Convoy, without a question'],
+    ],
+    load: async () => (await import('../apply/delete.ts')).deleteRelease,
+  },
+];
