@@ -50,3 +50,6 @@ export interface TestedObject {
   /** Why it would be rejected. Without `sent` and `error`, the object can be tested only when others of the render are applied. */
   error?: ApplyError;
 }
+
+/** The remark for an object whose change no field of the preview shows. */
+export const REPAIRED = 'fields of others that contradict the source are removed';

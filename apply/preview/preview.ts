@@ -15,7 +15,13 @@ import { planFor } from '../../engine/plan/chartPlan.ts';
 import { findLive } from '../../kube/find.ts';
 import { ApiError, isUnserved, unless } from '../../kube/transport/errors.ts';
 import { applyErrorOf, type ApplyError, DryRunRefused } from '../object/applyError.ts';
-import type { ObjectPreview, PreviewScope, PreviewAction, TestedObject } from './objectPreview.ts';
+import {
+  type ObjectPreview,
+  type PreviewScope,
+  type PreviewAction,
+  type TestedObject,
+  REPAIRED,
+} from './objectPreview.ts';
 import { previewDeletions } from './previewDeletions.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
 import { testObjects } from './dryRun.ts';
@@ -189,7 +195,7 @@ async function compare(
     return {
       ...rendered,
       action: 'change',
-      remarks: ['fields of others that contradict the source are removed'],
+      remarks: [REPAIRED],
     };
   const before = comparable(live);
   const adopted = withIgnoredSpared(

@@ -12,7 +12,7 @@ import type { TargetCluster } from '../cluster/cluster.ts';
 import { liveOf, type SendOptions, type Sent } from '../object/object.ts';
 
 /**
- * What is sent for an object. Only a CRD that a chart shares with others costs a request.
+ * What is sent for an object. Only a CRD that a chart shares with others costs a request, and in a rollback it may be patched.
  * @param options `isGoingBack`: for a rollback or a pin; `wasApplied`: the Release has already applied the CRD for this render
  * @returns the body to send; or, if the live CRD stays, the result that takes the place of an apply
  * @throws as applyObject
@@ -47,7 +47,7 @@ export async function asShared(
 
 /**
  * A CRD that cannot go back still has to serve the versions in which the earlier render has its instances.
- * @returns the object as it is then; any other kind stays as it is
+ * @returns the object as it is then. Other callers pass any kind, which stays as it is
  */
 export async function servedAgain(
   { client }: TargetCluster,

@@ -14,7 +14,7 @@ export interface Known {
   secrets: readonly string[];
   /** Further values, which are only found by their text: those of stored versions, and of the Secrets among the objects. */
   listed?: readonly string[];
-  /** The same render with other text in place of `secrets`; undefined if it could not be rendered: then all objects are hidden completely. */
+  /** The same render with other text in place of `secrets`; undefined if it could not be rendered: with any `secrets`, all objects are then hidden. */
   blind: { objects: readonly KubeObject[] } | undefined;
   /** The current render, if the printed objects are from another one: objects that are not in it are hidden completely. */
   source?: readonly KubeObject[] | undefined;

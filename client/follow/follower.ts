@@ -12,7 +12,7 @@ export interface Written {
   release: Release;
   /** Id of its sync request, if it has made one. */
   request?: string | undefined;
-  /** The command has read a newer version of an input than that in the status. */
+  /** The controller has not read the version of an input yet that the command has seen. */
   hasUnreadInput?: boolean;
 }
 
@@ -52,13 +52,13 @@ export class Follower {
     const isRolledBack = release.status?.rollout?.state === 'RolledBack';
     this.#rolledBackAt = isRolledBack ? (this.#rolledBackAt ?? nowMs) : undefined;
     return this.#awaits === 'Spec'
-      ? (this.#unlessOwnSpec(release, request) ??
+      ? (this.#beforeOwnStatus(release, request) ??
           afterRollback(release, nowMs - (this.#rolledBackAt ?? nowMs)))
       : (this.#ofDeletion(release) ?? this.#ofRequest(release, request));
   }
 
   /** @returns undefined if the status is about the spec that the command has written */
-  #unlessOwnSpec(
+  #beforeOwnStatus(
     { metadata, status = {} }: Release,
     request: RequestState | undefined,
   ): SyncState | undefined {

@@ -53,6 +53,7 @@ function isNameless(document: string): boolean {
   return JSON.stringify(identity).includes(CIPHERTEXT);
 }
 
+/** Whether a document has no readable name, so that it cannot be among the objects. */
 export function hasNameless(files: readonly TextFile[]): boolean {
   return files.some(({ text }) => documentsIn(text).some(isNameless));
 }

@@ -85,6 +85,7 @@ export async function compareRelease(
     const note = `the base cannot be rendered, so its objects are not known: ${before.message}`;
     return { ...only({ notes: [...(after?.notes ?? []), note] }), after };
   }
+  // Offline, such a Release may render nothing, since its status is unknown. The base shows that it has objects.
   if (isEmptied(before, after) && head !== undefined && isEmptySoFar(head.release))
     return only({ error: emptyRender([]).message });
 
@@ -151,11 +152,12 @@ async function renderBoth(
 
 /** Why the objects of a Release that HEAD has removed are not deleted; undefined if they are. */
 function whyAllStays({ release, set }: Declared, { others }: Declarations): string | undefined {
-  const now = set && (others.get(nameOf(set)) as ReleaseSet | undefined);
-  if (set !== undefined && now === undefined) return 'deleting a set leaves its Releases and their objects';
-  if (now !== undefined && now.spec.prune?.orphaned !== true)
+  const setInHead = set && (others.get(nameOf(set)) as ReleaseSet | undefined);
+  if (set !== undefined && setInHead === undefined)
+    return 'deleting a set leaves its Releases and their objects';
+  if (setInHead !== undefined && setInHead.spec.prune?.orphaned !== true)
     return 'without prune.orphaned in its set, the Release stays with its objects';
-  if (now !== undefined && release.metadata.annotations?.[PRUNE] === PRUNE_DISABLED)
+  if (setInHead !== undefined && release.metadata.annotations?.[PRUNE] === PRUNE_DISABLED)
     return 'with prune: disabled, the Release stays with its objects';
   return release.spec.syncPolicy?.deletionPolicy === 'Orphan'
     ? 'with deletionPolicy: Orphan, its objects stay'

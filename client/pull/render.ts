@@ -21,6 +21,7 @@ export interface Rendered {
   objects: KubeObject[];
   /** What is not known without a cluster. */
   notes: string[];
+  /** What `spec.content.leaveOut` has removed. */
   leftOut: KubeObject[];
 }
 
@@ -64,7 +65,7 @@ async function fetchRest(
   const [own, values] = [files.own, files.values].map(
     (some) => some && readable(some, decryption !== undefined),
   );
-  // Values that the commit has need not be fetched.
+  // If the commit has the values, `valuesSource` is left out of the fetch. The render gets it back below.
   const fetching = await logins.in({
     source,
     content: values === undefined ? content : { ...content, helm },

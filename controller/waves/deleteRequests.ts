@@ -71,7 +71,7 @@ export class DeleteRequests {
     const [slow, prompt] = partition(going, (target) => this.#waitsItself(target));
     const remaining = [...slow, ...(await awaitGone(services.target, prompt, limit))];
     signal.throwIfAborted();
-    for (const target of going) if (!remaining.includes(target)) this.#record.isGone(target.key);
+    for (const target of going) if (!remaining.includes(target)) this.#record.deleted(target.key);
     return this.#obstacleOf(
       results.flatMap(({ error }) => error ?? []),
       remaining,
@@ -96,7 +96,7 @@ export class DeleteRequests {
       const options = { uid, propagationPolicy: 'Background', signal } as const;
       const rest = await services.target.client.delete(resource, key, options).catch(unlessGone);
       if (rest !== undefined) return { going: { ...target, live: rest } };
-      this.#record.isGone(key);
+      this.#record.deleted(key);
       return {};
     } catch (error) {
       signal.throwIfAborted();
@@ -109,7 +109,7 @@ export class DeleteRequests {
     }
   }
 
-  /** A Release deletes its objects itself, so it has to know that nobody has asked for that. */
+  /** A Release deletes its objects itself, so it has to know that a rollback deletes it, and not a user. */
   async #markTakenBack({ key, resource }: Deletable): Promise<void> {
     const { services, signal } = this.#run;
     const { goingBack } = this.#options;

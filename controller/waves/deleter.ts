@@ -29,7 +29,7 @@ export interface DeletionOptions extends Removed {
  * 1. `holdBack` asks `decide` whether other Releases, workloads or a grace hold it. It then waits, or is left for good.
  * 2. `decideDeletions` reads the live object, and checks that it is still ours and takes nothing with it that must stay.
  *
- * Each step keeps the inventory up to date, and returns what blocks it.
+ * Each step keeps the inventory up to date. Those that delete return what blocks them.
  */
 export class Deleter {
   readonly #run: DeletionRun;
@@ -40,7 +40,7 @@ export class Deleter {
   readonly #kept: readonly InventoryEntry[];
   readonly #waiting = new Map<InventoryEntry, Waiting>();
   #verdicts: Decision['verdicts'] = new Map();
-  /** The passwords that are marked, as JSON. */
+  /** The Secrets on which `#markPasswords` has noted their claims, as JSON. */
   readonly #marked = new Set<string>();
   /** Objects that are decided again at the end; undefined from then on. */
   #putOff: Set<InventoryEntry> | undefined = new Set();
@@ -123,11 +123,15 @@ export class Deleter {
     const { inventory } = this.#options;
     for (const decision of await decideEachAlone(this.scope(), entries)) {
       const { entry, action } = decision;
-      const verdict = action === 'leave' ? ({ is: action, why: decision.why } as const) : verdictOf(entry);
+      const verdict = verdictOf(entry);
       if (action === 'gone' || action === 'moved') this.#record.drop(entry);
-      else if (verdict.is === 'leave') {
+      else if (action === 'leave') {
+        // The live object forbids the deletion, whatever the verdict is. So an earlier wait ends.
+        this.#record.leave(entry, decision.why);
+        if (entry.leaving?.wait !== undefined) inventory.givenUp(entry);
+      } else if (verdict.is === 'leave') {
         this.#record.leave(entry, verdict.why);
-        if (action !== 'leave' || entry.leaving?.wait !== undefined) inventory.givenUp(entry);
+        inventory.givenUp(entry);
       } else if (verdict.is === 'wait') {
         if (verdict.wait.for === 'Handover') this.#record.reportLeft(entry, verdict.wait.why);
         inventory.waits(entry, verdict.wait, verdict.graceFrom);
@@ -165,7 +169,7 @@ export class Deleter {
     return undefined;
   }
 
-  /** Decides again about the objects that something was bound to. */
+  /** Decides again about the objects that had to stay for one of a later stage, such as a volume for its claim. */
   async deletePutOff(): Promise<Obstacle | undefined> {
     const putOff = [...(this.#putOff ?? [])];
     this.#putOff = undefined;
@@ -233,7 +237,7 @@ export class Deleter {
     const decisions = await decideDeletions(this.scope(), going);
     for (const decision of decisions) {
       const key = entryKey(decision.entry);
-      if (decision.action === 'gone') this.#record.isGone(key);
+      if (decision.action === 'gone') this.#record.deleted(key);
       else if (decision.action === 'moved') this.#record.drop(key);
       else if ('isForNow' in decision && this.#putOff !== undefined) this.#putOff.add(decision.entry);
       else if (decision.action === 'leave') this.#record.leave(key, decision.why);

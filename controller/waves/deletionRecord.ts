@@ -31,7 +31,7 @@ export class DeletionRecord {
   }
 
   /** The object is deleted. */
-  isGone(key: ObjectKey): void {
+  deleted(key: ObjectKey): void {
     this.drop(key);
     this.#run.services.metrics.deleted.inc();
   }
@@ -40,7 +40,7 @@ export class DeletionRecord {
   leave(key: ObjectKey, why: string): void {
     this.reportLeft(key, why);
     this.left.push(entryKey(key));
-    // Nothing is kept for a cluster-scoped object, and the event must not repeat.
+    // The entry stays so that the Namespace of the object stays. A cluster-scoped one needs none, and its event must not repeat.
     if (key.namespace === '') this.drop(key);
   }
 

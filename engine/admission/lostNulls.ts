@@ -24,8 +24,10 @@ const NAMED = 3;
 /** The JSON pointers of the maps that server-side apply has turned into a null, in places where a null has no meaning. */
 export function emptiedMaps(object: KubeObject, before: KubeObject | undefined): string[] {
   const pointers = emptiedBelow(['spec'], object, before).map(pointerOf);
-  const meant = pointers.length === 0 ? object : withoutNulls(object);
-  return pointers.filter((pointer) => valueAt(meant, pointer) === undefined);
+  if (pointers.length === 0) return [];
+  // This keeps the nulls that have a meaning, such as those in the values of a chart.
+  const cleaned = withoutNulls(object);
+  return pointers.filter((pointer) => valueAt(cleaned, pointer) === undefined);
 }
 
 /** Warnings about nulls that the values of a chart have lost or gained. @param before the object before this request */
@@ -66,7 +68,7 @@ function emptiedBelow(root: Path, object: KubeObject, before: KubeObject | undef
   return found.filter((path) => valueAt(applied, pointerOf(path.map((name) => `f:${name}`))) !== undefined);
 }
 
-/** A mutating webhook gets the object without the nulls that its schema forbids, although they still fail the request. */
+/** The maps that are null now. A missing one counts too: a mutating webhook does not get the nulls that the schema forbids. */
 function lostMaps(value: unknown, before: unknown, path: Path): Path[] {
   if (!isMap(before)) return [];
   if (!isMap(value)) return value === null || value === undefined ? [path] : [];

@@ -1,6 +1,6 @@
 // What a set with a Fleet remembers between two decisions. It is stored as JSON, so the names of its fields cannot change.
 //
-// The record has three parts. `good` is the content that has passed a rollout. `changes` are what the source wants beyond that. A *plan*
+// The record has three main parts. `good` is the content that has passed a rollout. `changes` are what the source wants beyond that. A *plan*
 // puts some of these changes into one rollout of the Fleet. A change goes this way:
 //
 //   the source changes → Open → a plan takes it → the rollout completes → it becomes part of `good`, and ends
@@ -52,7 +52,7 @@ export interface Change {
   wanted: [name: string, digest: string][];
   /** When it began (ms). */
   since?: number | undefined;
-  /** It may take over the objects of the orphans of these times. See `SetRecord.orphans`. */
+  /** Times from `SetRecord.orphans`. Its Releases may take over the objects of the Releases that were removed then. */
   inherits?: number[] | undefined;
 
   // How far its rollout has come.
@@ -75,7 +75,7 @@ export interface Change {
   release?: string | undefined;
   /** What is held: the part of `wanted` that was not good at that time. */
   held?: Change['wanted'] | undefined;
-  /** The Releases that have failed, with the digests that they had. The fix remembers them too. */
+  /** The Releases that have failed, with the digests that they had. The change that edits them keeps this list. */
   failed?: Change['wanted'] | undefined;
   /** The source has changed it since it was held, without ending the hold. */
   hasNewer?: boolean | undefined;
@@ -118,7 +118,7 @@ export interface Deleted {
 
 export const MAX_WHY = 300;
 
-/** In the reason of a stop that a repair of other Releases has caused. */
+/** In `why` of a change that is stopped because an edit has changed only its failed Releases. */
 export const PROVES_NOTHING = 'proves nothing for';
 
 export function deletionOf(application: string): string {

@@ -1,4 +1,4 @@
-// What each reason of the Ready condition of a Release means. Code asks this table, and keeps no list of reasons of its own.
+// What each reason of the Ready condition of a Release means. Code that treats several reasons alike asks this table.
 // To add a reason, see docs/development/design.md, "Where to add something".
 import type { ReadyReason } from '../../api/conditions.ts';
 
@@ -36,10 +36,10 @@ export interface Meaning {
   /** Whether Convoy has stopped trying this version, and what starts it again: a sync request, only a forced one, or nothing. */
   final: 'No' | 'UntilRequest' | 'UntilForce' | 'Always';
   /**
-   * When a Fleet counts the update of the member as failed: at once, or if the reason lasts for a minute. `NotTried` is the latter, but
-   * only while the version is not applied.
+   * When a Fleet counts the update of the member as failed: `AtOnce`, or `IfItLasts` for a minute. `NotTried` also waits a minute, and
+   * counts only while the version is not applied.
    *
-   * Five failures have `No`. A Fleet learns of a rollback from the state of the rollout, and counts a member with `UnexpectedError` as
+   * Five reasons with `failure: 'Yes'` have `No` here. A Fleet learns of a rollback from the state of the rollout, and counts a member with `UnexpectedError` as
    * not healthy. With `PruneFailed`, the version runs. The failure of a dependency or a lower wave is not that of the version: the member
    * stays behind until the deadline of its wave.
    */

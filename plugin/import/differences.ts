@@ -3,7 +3,7 @@
 import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines, count } from '../../api/text.ts';
-import type { ObjectPreview } from '../../apply/preview/objectPreview.ts';
+import { type ObjectPreview, REPAIRED } from '../../apply/preview/objectPreview.ts';
 import type { Finding } from '../../engine/import/fields.ts';
 import { objectFindings } from '../../engine/objects/kubeObject.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
@@ -95,7 +95,7 @@ export function onCluster(fate: Finding['fate'], why: string): Finding {
   return { field: 'on the cluster', fate, why };
 }
 
-/** @param written may lack its namespace */
+/** A key from a manifest may lack its namespace. */
 function isSame(written: ObjectKey, key: ObjectKey): boolean {
   const isThere = written.namespace === key.namespace || written.namespace === '' || key.namespace === '';
   return isThere && written.name === key.name && written.kind === key.kind && written.group === key.group;
@@ -114,9 +114,7 @@ function changeOf(preview: ObjectPreview, manifest: KubeObject | undefined): str
   ];
   const paths = [...new Set(changes.map(({ path }) => path))];
   if (paths.length === 0)
-    return action === 'change' && remarks.some((one) => one.startsWith('fields of others'))
-      ? 'would change'
-      : undefined;
+    return action === 'change' && remarks.includes(REPAIRED) ? 'would change' : undefined;
   const restarts = keepsPodsRunning(before) && paths.some((path) => path.startsWith('/spec/template'));
   return `would ${restarts ? 'restart its pods' : 'change'}: ${firstLines(paths, 3).join(', ')}`;
 }
@@ -130,7 +128,8 @@ function droppedFields(
   manifest: KubeObject | undefined,
 ): ReturnType<typeof fieldChanges> {
   const isEmpty = (value: unknown): boolean => /^(?:null|\{\}|\[\])$/.test(JSON.stringify(value));
-  return fieldChanges(withoutMarks(manifest), withoutMarks(manifest && rendered)).filter(
+  if (manifest === undefined) return [];
+  return fieldChanges(withoutMarks(manifest), withoutMarks(rendered)).filter(
     ({ path, before: sent, after }) =>
       after === undefined &&
       !isEmpty(sent) &&
