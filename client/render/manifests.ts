@@ -10,7 +10,7 @@ import type { ChartContext } from '../../source/chart/build.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
 import { CliProblem } from '../base/problem.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
-import { masked, maskedVariables } from '../../engine/render/masked.ts';
+import { masked, maskedVariables } from '../../engine/source/masked.ts';
 import type { PipelineInput } from './pipeline.ts';
 
 /** Files, and the Release whose `content` says what they are. */

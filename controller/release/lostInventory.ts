@@ -5,7 +5,7 @@ import { entryKey, Inventory } from '../../apply/stored/inventory.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { report } from '../run/report.ts';
 import type { Services } from '../run/services.ts';
-import { InventoryStore } from '../store/inventory.ts';
+import type { InventoryStore } from '../store/inventory.ts';
 import { listBeforeApply } from './rendering/listing.ts';
 import { planRender } from './rendering/render.ts';
 

@@ -14,7 +14,7 @@ import { Halt } from '../base/halt.ts';
 import { ClusterGone, type Clusters } from '../clusters/clusters.ts';
 import { endHooks } from '../hooks/hookJob.ts';
 import type { Services } from '../run/services.ts';
-import { InventoryStore } from '../store/inventory.ts';
+import type { InventoryStore } from '../store/inventory.ts';
 import { deleteObjects, obstacleOfWaits } from '../waves/deleteObjects.ts';
 import type { DeletionRun, Removed } from '../waves/deletionScope.ts';
 import type { Decision } from '../../engine/prune/verdict.ts';

@@ -2,7 +2,6 @@ import type { HookStatus, HookSync, SyncFailure } from '../../api/release.ts';
 import { SYNC_FAILURES } from '../../api/releaseStatus.ts';
 import { defined } from '../objects/value.ts';
 import { type Hook, isSameHook } from './hook.ts';
-import { isCausedBy } from '../summary/reasons.ts';
 
 /** The hooks in the status of a Release. */
 export interface HookRecord {
@@ -157,10 +156,13 @@ export function pass(record: HookRecord, step: SyncStep): HookRecord {
   return { ...record, sync: { ...record.sync, passed: [...(record.sync.passed ?? []), step] } };
 }
 
+/** Failures that can occur several times in one sync; the syncFailed hooks run each time. */
+const WAVE_FAILURES: ReadonlySet<SyncFailure> = new Set(['WaveFailed', 'RolloutFailed']);
+
 /** Removes wave failures after the waves have recovered, so that another failure runs the syncFailed hooks again. */
 export function waveFixed(record: HookRecord): HookRecord {
   const { sync } = record;
-  const failures = sync?.failures?.filter((reason) => !isCausedBy(reason, 'Gate')) ?? [];
+  const failures = sync?.failures?.filter((reason) => !WAVE_FAILURES.has(reason)) ?? [];
   if (sync?.failures === undefined || failures.length === sync.failures.length) return record;
   const fixed: HookSync = { ...sync, failures };
   if (failures.length === 0) delete fixed.failures;

@@ -6,7 +6,7 @@ import { partsOfFlag, SET_LITERAL, stepsOf, typed, withAssignments } from '../ch
 import { parseValues } from '../yaml/yaml.ts';
 import { SourceError } from '../source/fetched.ts';
 import { type DataObject, decoded } from '../source/variables.ts';
-import { masked } from './masked.ts';
+import { masked } from '../source/masked.ts';
 
 type Helm = NonNullable<NonNullable<ReleaseSpec['content']>['helm']>;
 /** An entry of `spec.content.helm.valuesFrom`. */
@@ -64,7 +64,7 @@ export function scalarsOfFlag(flag: string): string[] {
 }
 
 /** Such a flag with other texts and numbers. */
-export function maskedFlag(flag: string): string {
+function maskedFlag(flag: string): string {
   const [, value] = partsOfFlag(flag);
   const other = flag.startsWith(SET_LITERAL)
     ? masked(value)

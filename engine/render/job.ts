@@ -11,7 +11,7 @@ import { type LeftOut, leftOutOf } from './leftOut.ts';
 import { withoutNulls } from './nulls.ts';
 import { type ContentRules, rulesOf, renderTexts } from './render.ts';
 import type { Content } from '../../api/release.ts';
-import { discreetly, maskedVariables } from './masked.ts';
+import { discreetly, maskedVariables } from '../source/masked.ts';
 
 /** The input of a render: either the files of a source, or manifests that replace them. */
 export type RenderSource = { files: SourceFile[]; content: Content } | { texts: readonly TextFile[] };

@@ -1,5 +1,5 @@
 import { manifestText, utf16Of } from './encoding.ts';
-import type { Discretion } from '../render/masked.ts';
+import type { Discretion } from './masked.ts';
 import { firstLines } from '../../api/text.ts';
 import { problem, RenderError, type RenderProblem } from '../objects/errors.ts';
 

@@ -1,7 +1,7 @@
 import { RenderError } from '../../engine/objects/errors.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import type { OfflineManifests } from './manifests.ts';
-import { discreetly } from '../../engine/render/masked.ts';
+import { discreetly } from '../../engine/source/masked.ts';
 import { withoutDecryptedValues } from '../../engine/source/encrypted.ts';
 
 /**

@@ -17,7 +17,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import { lastOtherManager } from '../../engine/drift/mark.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { isDefinition } from '../../engine/objects/types.ts';
-import { masked } from '../../engine/render/masked.ts';
+import { masked } from '../../engine/source/masked.ts';
 
 /** The cluster that a chart is rendered for. */
 export interface ChartCluster {

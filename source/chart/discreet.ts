@@ -5,7 +5,7 @@ import { ChartRejected } from '../../engine/chart/chart.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { FetchedValues } from '../read/read.ts';
-import { discreetly, masked } from '../../engine/render/masked.ts';
+import { discreetly, masked } from '../../engine/source/masked.ts';
 
 type Build = Parameters<typeof buildChart>;
 

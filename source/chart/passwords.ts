@@ -2,7 +2,7 @@ import { secretsIn, withValuesAt } from '../../engine/import/secrets.ts';
 import { jsonAsYaml } from '../../engine/objects/canonical.ts';
 import { unlessInvalid } from '../../engine/objects/errors.ts';
 import { parseValues } from '../../engine/yaml/yaml.ts';
-import { masked } from '../../engine/render/masked.ts';
+import { masked } from '../../engine/source/masked.ts';
 
 /**
  * What looks like a password in a values file, and the file with other text in its place. Hiding all values would also hide the tags

@@ -3,7 +3,7 @@ import { isEncrypted, withoutDecryptedValues, withoutKey } from '../../engine/so
 import type { Keys } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
-import { discreetly } from '../../engine/render/masked.ts';
+import { discreetly } from '../../engine/source/masked.ts';
 
 /** Decrypts the files that one render reads (docs/reference/sops.md, "What is decrypted"). */
 export class Decryption {

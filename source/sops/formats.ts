@@ -17,7 +17,7 @@ import { type Metadata, Seal, type Value } from './seal.ts';
 import { isForOperator } from '../../engine/source/encrypted.ts';
 import { withQuickWords } from '../../engine/render/quickWords.ts';
 import { readEnvelope, unflattened } from './envelope.ts';
-import { masked } from '../../engine/render/masked.ts';
+import { masked } from '../../engine/source/masked.ts';
 
 /** A decrypted file, and the values that were encrypted in it. */
 export interface Opened {

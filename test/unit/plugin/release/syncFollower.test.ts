@@ -119,7 +119,7 @@ describe('the follower of a sync request', () => {
   it('keeps waiting while the status is for an older generation', () => {
     const edited = seen({ recent: [{ result: 'Applied' }], ready: READY });
     edited.metadata.generation = 2;
-    expect(followerOfMine().see(edited), 0).toEqual({ phase: 'running' });
+    expect(followerOfMine().see(edited, 0)).toEqual({ phase: 'running' });
   });
 
   it('returns the id of the request that it currently follows', () => {
