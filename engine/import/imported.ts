@@ -53,7 +53,7 @@ export type StandIn = { kind: 'ConfigMap' | 'Secret'; name: string } & (
   | { values: { base: Path; paths: Path[] } }
 );
 
-/** A command, word by word. `|` is a pipe. */
+/** A command, word by word. `|` is a pipe, and `>` writes a JSON file. */
 export type CommandWords = readonly string[];
 
 /** One application of another tool as a Release. */

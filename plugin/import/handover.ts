@@ -175,7 +175,7 @@ function rightsOf(releases: readonly Release[]): CommandWords[] {
 }
 
 function quoted(word: string, index: number, { [index + 1]: next }: CommandWords): string {
-  return /^[\w./:=,@-]+$/.test(word) || (word === '|' && next === 'kubectl')
-    ? word
-    : `'${word.replaceAll("'", "'\\''")}'`;
+  const isOperator =
+    (word === '|' && next === 'kubectl') || (word === '>' && /^[\w.-]+\.json$/.test(next ?? ''));
+  return /^[\w./:=,@-]+$/.test(word) || isOperator ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -274,19 +274,18 @@ function specOf(
   };
 }
 
-/** Its Applications are labelled first: once it is deleted, nothing else says whose they were. */
+/** Its Applications are saved first: once it is deleted, nothing else says whose they were. While it exists, it removes any label from them. */
 function stepsOf({ object: { metadata } }: Foreign): Imported['steps'] {
   const { name, namespace = '' } = metadata;
   const kubectl = ['kubectl', '-n', namespace];
-  const label = `convoy.kumodo.io/imported=${name.slice(0, 63)}`;
+  const file = `applications-of-${name}.json`;
   const owned = `jsonpath={.items[?(@.metadata.ownerReferences[0].name=="${name}")]}`;
-  const patch = ['kubectl', 'patch', '-f', '-', '--type', 'merge', '-p', JSON.stringify(WITHOUT_FINALIZERS)];
   return {
     remove: [
-      [...kubectl, 'get', APPLICATIONS, '-o', owned, '|', 'kubectl', 'label', '-f', '-', label],
+      [...kubectl, 'get', APPLICATIONS, '-o', owned, '>', file],
       [...deleteStep('applicationsets.argoproj.io', metadata), '--cascade=orphan'],
-      [...kubectl, 'get', APPLICATIONS, '-l', label, '-o', 'json', '|', ...patch],
-      [...kubectl, 'delete', APPLICATIONS, '-l', label],
+      [...kubectl, 'patch', '-f', file, '--type', 'merge', '-p', JSON.stringify(WITHOUT_FINALIZERS)],
+      [...kubectl, 'delete', '-f', file],
     ],
   };
 }
