@@ -14,7 +14,7 @@ TIMED_TESTS = $(sort test/integration/tenants $(call tests-naming,expectWithin))
 DEMO_FLAGS = $(if $(PINNED),,--conda)
 BENCHMARKS := $(shell sed -n 's/^\(bench-[a-z-]*\):.*/\1/p' $(firstword $(MAKEFILE_LIST)))
 
-.PHONY: help install demo demo-fleet test test-all test-rest test-long test-node test-charts check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry sops debian tools image chart release generate pictures links bench $(BENCHMARKS) leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-all test-rest test-long test-node test-charts test-peers check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry sops debian tools image chart release generate pictures links bench $(BENCHMARKS) leader-kills watch-cuts clean
 
 help:
 	@sed -n -e 's/^#: \(.*\)/\1:/p' -e 's/^\([a-z-]*\):.*## /  make \1~/p' $(firstword $(MAKEFILE_LIST)) | tr '~' '\t' | expand -t 28 | \
@@ -54,6 +54,10 @@ test-node: install build kubernetes registry tools sops ## Convoy on a real kube
 test-charts: install build kubernetes tools ## each chart in CHARTS=FOLDER beside helm: render, install, the same again, deletion
 	@test -d '$(CHARTS)' || { echo 'name a folder with charts: make test-charts CHARTS=FOLDER'; exit 2; }
 	@CONVOY_TEST_CHARTS='$(abspath $(CHARTS))' node test/run/main.ts test/charts
+
+test-peers: install build kubernetes tools ## handovers from the real Flux and Argo CD, and restores by the real Velero, with the programs in PEERS=FOLDER
+	@test -d '$(PEERS)' || { echo 'name a folder with the programs: make test-peers PEERS=FOLDER (docs/development/testing.md)'; exit 2; }
+	@CONVOY_TEST_PEERS=1 CONVOY_TEST_LONG=1 PEERS='$(abspath $(PEERS))' node test/run/main.ts $(or $(TESTS),test/peers)
 
 check: install ## types, lint, format, dependency direction, dead code, generated files
 	@$(MAKE) --no-print-directory --keep-going --jobs=2 --output-sync $(CHECKS:%=check-%)
@@ -139,8 +143,8 @@ bench-prune: build kubernetes #- 200 Releases on one repository: the requests of
 bench-many: build kubernetes tools #- 100 Releases of a small chart beside helm: an install and an upgrade
 	@node test/bench/many.ts
 
-bench-flux: build kubernetes tools #- charts, a push and gated steps beside Flux (FLUX: a folder with its three controllers and their CRDs)
-	@node test/bench/flux/main.ts
+bench-peers: build kubernetes tools #- charts, a push and gated steps beside Flux and Argo CD, with the programs in PEERS=FOLDER
+	@PEERS='$(abspath $(PEERS))' node test/bench/peers/main.ts
 
 bench-verify: install registry #- what a signature adds to a fetch, and at rest
 	@node test/bench/verify.ts

@@ -75,6 +75,16 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          name: 'peers',
+          include: process.env['CONVOY_TEST_PEERS'] === '1' ? ['test/peers/*.test.ts'] : [],
+          sequence: { groupOrder: 4 },
+          maxWorkers: 1,
+          testTimeout: 4 * limitMs,
+        },
+      },
+      {
+        extends: true,
+        test: {
           name: 'node',
           include: process.env['CONVOY_TEST_NODE'] === '1' ? ['test/node/*.test.ts'] : [],
           sequence: { groupOrder: 2 },

@@ -95,12 +95,8 @@ async function grant({ api }: Cluster, namespace: string): Promise<void> {
 }
 
 /** With a token, as in a pod. The API server would verify a client certificate again for each request. */
-export async function ofServiceAccount(
-  cluster: Cluster,
-  folder: string,
-  user = CONTROLLER_USER,
-): Promise<string> {
-  const [, , namespace = '', name = ''] = user.split(':');
+async function ofServiceAccount(cluster: Cluster, folder: string): Promise<string> {
+  const [, , namespace = '', name = ''] = CONTROLLER_USER.split(':');
   await cluster.kubectl('create', 'serviceaccount', name, '-n', namespace);
   const token = (await cluster.kubectl('create', 'token', name, '-n', namespace, '--duration=24h')).trim();
   const path = join(folder, 'controller.kubeconfig');

@@ -1,14 +1,25 @@
+// Imitates what Velero backs up and restores. test/peers/velero.test.ts compares it with the real one.
 import type { KubeObject } from '../../api/object.ts';
 import type { ControlPlane } from '../controlplane/controlPlane.ts';
 import { API_VERSION } from '../../api/group.ts';
+import { omit } from '../../engine/objects/value.ts';
 import { valueAt } from '../../engine/objects/pointer.ts';
 import type { ApiAccess } from '../controlplane/apiAccess.ts';
+
+/** Fields of the spec that the new cluster assigns again. */
+const ASSIGNED: Partial<Record<string, string[]>> = {
+  Pod: ['nodeName', 'priority'],
+  Service: ['clusterIP', 'clusterIPs'],
+};
 
 /** An object as Velero creates it by default: without its UID, its owners and its status. */
 export function asRestored(object: KubeObject): KubeObject {
   const { metadata, status: _, ...rest } = object;
   const { name, namespace, annotations, finalizers } = metadata;
   const labels = { ...metadata.labels, 'velero.io/restore-name': 'drill' };
+  const assigned = ASSIGNED[object.kind] ?? [];
+  if (assigned.length > 0 && valueAt(object, '/spec/clusterIP') !== 'None')
+    rest['spec'] = omit(rest['spec'] as Record<string, unknown>, ...assigned);
   return { ...rest, metadata: { name, namespace, labels, annotations, finalizers } } as KubeObject;
 }
 
@@ -33,15 +44,17 @@ const FIRST = [
     'secrets',
     'configmaps',
   ],
-  ...['limitranges', 'priorityclasses', 'services'],
+  ...['limitranges', 'priorityclasses', 'pods', 'replicasets', 'endpoints', 'services'],
 ];
-/** Velero leaves out nodes and events. The others belong to the simulated nodes, their addresses and the API server. */
-const LEFT_OUT =
-  /^(?:nodes|events|pods|replicasets|endpoints|endpointslices|ipaddresses|apiservices|clustertrustbundles)$/;
+/** Velero leaves out nodes and events. The others belong to the API server. */
+const LEFT_OUT = /^(?:nodes|events|ipaddresses|apiservices|clustertrustbundles)$/;
 
 function isRestorable(object: KubeObject): boolean {
   const { namespace = '', labels = {} } = object.metadata;
-  const isCompleted = object.kind === 'Job' && valueAt(object, '/status/completionTime') !== undefined;
+  const isCompleted =
+    object.kind === 'Pod'
+      ? ['Succeeded', 'Failed'].includes(String(valueAt(object, '/status/phase')))
+      : object.kind === 'Job' && valueAt(object, '/status/completionTime') !== undefined;
   return !namespace.startsWith('kube-') && labels['velero.io/exclude-from-backup'] !== 'true' && !isCompleted;
 }
 

@@ -12,13 +12,13 @@ export class OwnMemory {
   constructor(pid: number) {
     this.#pid = pid;
     this.#timer = setInterval(() => {
-      this.#peakMiB = Math.max(this.#peakMiB, sumOf(pid));
+      this.#peakMiB = Math.max(this.#peakMiB, treeMiB(pid));
     }, POLL_MS);
   }
 
   /** What all processes together needed more during some work than before it. */
   async during(work: () => Promise<void>): Promise<number> {
-    const before = sumOf(this.#pid);
+    const before = treeMiB(this.#pid);
     this.#peakMiB = before;
     await work();
     return this.#peakMiB - before;
@@ -29,8 +29,8 @@ export class OwnMemory {
   }
 }
 
-function sumOf(pid: number): number {
-  return childrenOf(pid).reduce((sum, child) => sum + sumOf(child), ownMiB(pid));
+export function treeMiB(pid: number): number {
+  return childrenOf(pid).reduce((sum, child) => sum + treeMiB(child), ownMiB(pid));
 }
 
 export function ownMiB(pid: number): number {

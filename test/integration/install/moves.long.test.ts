@@ -1,106 +1,28 @@
 // Runs the steps of the guides for Flux and Argo CD as they are printed. The other tool does not run: its objects and marks are made here.
-import { execFile } from 'node:child_process';
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { IMAGE_FOLDER } from '../../../tools/image/build.ts';
-import { ensurePrograms } from '../../../tools/programs/go.ts';
-import { CertificateAuthority } from '../../controlplane/certificates.ts';
-import { startControlPlane } from '../../controlplane/controlPlane.ts';
 import { WAIT_LIMIT_MS } from '../../controlplane/limits.ts';
-import { Kubelet } from '../../kubelet/kubelet.ts';
-import { Processes } from '../../kubelet/processes.ts';
 import { tarGzOf } from '../../support/archive.ts';
 import { FileServer } from '../../sources/fileServer.ts';
-import { GitServer } from '../../sources/gitServer.ts';
-import { Repository } from '../../sources/repository.ts';
-import { testFolder } from '../../sources/standIn.ts';
-import { readPage } from '../../support/pages.ts';
-import { useConvoy } from '../plugin/plugin.ts';
+import {
+  commandsIn,
+  objectOf,
+  printedCommands,
+  runAll,
+  type Setting,
+  setting,
+  TOKEN,
+  yaml,
+} from './moving.ts';
 
 const OPTIONS = { timeout: 8 * WAIT_LIMIT_MS };
 const SELDOM = { interval: 1_000 };
-const TOKEN = 'token-of-the-repository';
 const TEMPLATE = `{apiVersion: v1, kind: ConfigMap, metadata: {name: shop}, data: {version: "{{ .Values.tag | default .Chart.Version }}"}}`;
 const chartYaml = (version: string) => `{apiVersion: v2, name: shop, version: ${version}}`;
-const yaml = (...objects: object[]) => objects.map((one) => `---\n${stringify(one)}`).join('');
-const objectOf = (apiVersion: string, kind: string, at: string, rest: object) => {
-  const [namespace, name] = at.split('/');
-  return { apiVersion, kind, metadata: { name, namespace }, ...rest };
-};
-
-function definitionOf({ apiVersion, kind }: { apiVersion: string; kind: string }) {
-  const [group = '', name] = apiVersion.split('/');
-  const plural = `${kind.toLowerCase().replace(/y$/, 'ie')}s`;
-  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
-  const versions = [{ name, served: true, storage: true, schema }];
-  return {
-    ...{
-      apiVersion: 'apiextensions.k8s.io/v1',
-      kind: 'CustomResourceDefinition',
-      metadata: { name: `${plural}.${group}` },
-    },
-    spec: { group, scope: 'Namespaced', names: { kind, plural }, versions },
-  };
-}
-
-/** A cluster with Convoy, and a clone of a private repository. */
-async function setting(namespaces: string[]) {
-  const [folder, origin] = [await testFolder(), await Repository.create('--initial-branch=main')];
-  await origin.commit({ 'README.md': 'platform' });
-  await origin.git('config', 'receive.denyCurrentBranch', 'updateInstead');
-  const ca = await CertificateAuthority.create(folder);
-  const server = await GitServer.start(origin.root, { ca, login: `git:${TOKEN}` });
-  const url = `${server.url}/${origin.name}/.git`;
-  const trust = { NODE_EXTRA_CA_CERTS: join(folder, 'ca.crt') };
-  const tools = await ensurePrograms('render', (line) => console.log(line));
-  const plane = await startControlPlane({ podsOf: 'convoy-system' });
-  const kubelet = await Kubelet.start(
-    plane,
-    new Processes(plane, { bundles: IMAGE_FOLDER, tools: [tools], env: trust }),
-  );
-  onTestFinished(async () => {
-    await kubelet.stop();
-    await plane.stop();
-  });
-  const env = useConvoy(plane).environment();
-  const clone = join(folder, 'platform');
-  const shell = async (command: string, cwd = clone) => {
-    const options = { cwd, env: { ...env, ...trust, PATH: `${plane.binDir}:${tools}:${env['PATH'] ?? ''}` } };
-    const failed = (error: Error & { stdout: string }) =>
-      Promise.reject(new Error(`${error.message}\n${error.stdout}`));
-    return (await promisify(execFile)('bash', ['-eo', 'pipefail', '-c', command], options).catch(failed))
-      .stdout;
-  };
-  await shell('kubectl convoy install --grant none --controller-arg=--allow-loopback-sources', folder);
-  for (const name of namespaces) await plane.kubectl('create', 'namespace', name);
-  const apply = async (objects: object[], flags = '') => {
-    await writeFile(join(folder, 'objects.yaml'), yaml(...objects));
-    await shell(`kubectl apply -f objects.yaml ${flags}`, folder);
-  };
-  const define = async (objects: { apiVersion: string; kind: string }[]) => {
-    await apply(objects.map(definitionOf));
-    await plane.kubectl('wait', '--for=condition=Established', 'crd', '--all');
-  };
-  const checkOut = async (files: Record<string, string>) => {
-    await origin.commit(files);
-    await shell(`git clone -q ${origin.folder} platform`, folder);
-    await shell(`git remote set-url origin ${url}; git remote set-url --push origin ${origin.folder}`);
-    await shell('git config user.name test; git config user.email test@example.com');
-  };
-  return { url, clone, shell, apply, define, checkOut };
-}
-
-type Setting = Awaited<ReturnType<typeof setting>>;
-
 /** @param raise changes the version in the file of the Release `shop` */
-async function move({ shell, clone }: Setting, page: string, raise: string) {
-  const text = readPage(`docs/guides/${page}`);
-  const commands = [...text.matchAll(/^ {3}```sh\n(.*?)\n {3}```/gms)].flatMap(([, block = '']) =>
-    block.split('\n').map((line) => line.trim()),
-  );
+async function move(given: Setting, page: string, raise: string) {
+  const { shell } = given;
+  const commands = commandsIn(`docs/guides/${page}`, 'The steps');
   const uids = () => shell(`kubectl -n shop get configmaps -o 'jsonpath={.items[*].metadata.uid}'`);
   const version = () => shell(`kubectl -n shop get configmap shop -o 'jsonpath={.data.version}'`);
   const before = await uids();
@@ -111,12 +33,11 @@ async function move({ shell, clone }: Setting, page: string, raise: string) {
       await shell('kubectl convoy release sync import-convoy-production -n convoy-system --wait');
       await expect.poll(version, SELDOM).toBe('1.1.0');
     }
-    await shell(command.includes(' diff ') ? `${command} || [ $? = 1 ]` : command);
+    await runAll(given, [command]);
   }
   expect(await uids()).toBe(before);
-  const printed = [...(await readFile(join(clone, 'handover.txt'), 'utf8')).matchAll(/^# {6}(\S.*)/gm)];
   const shown = commands.map((one) => one.replace(/ > \S+$/, ''));
-  expect(shown).toEqual(expect.arrayContaining(printed.map(([, step]) => step)));
+  expect(shown).toEqual(expect.arrayContaining(await printedCommands(given)));
   expect(await shell('git log -p')).not.toMatch(new RegExp(`${TOKEN}|${btoa(TOKEN)}`));
 }
 
@@ -210,7 +131,7 @@ test('A repository of Argo CD moves by the steps of its guide', OPTIONS, async (
     'apps/shop/templates/all.yaml': TEMPLATE,
   });
   const project = objectOf('argoproj.io/v1alpha1', 'AppProject', 'argocd/default', { spec: {} });
-  await given.define([application, project]);
+  await given.define([application, project, { ...project, kind: 'ApplicationSet' }]);
   const labels = { 'argocd.argoproj.io/secret-type': 'repository' };
   const login = {
     apiVersion: 'v1',

@@ -1,10 +1,12 @@
-// Writes objects of either tool, and waits until they are ready.
+// Writes objects of any tool, and waits until they are ready.
 import pMap from 'p-map';
 import type { KubeObject } from '../../../api/object.ts';
 import type { KubeClient } from '../../../kube/client.ts';
 import { CONFIG_MAPS } from '../../../kube/resource.ts';
 import { listWatchOf } from '../../../kube/watch/listWatch.ts';
 import { Reflector } from '../../../kube/watch/reflector.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { valueAt } from '../../../engine/objects/pointer.ts';
 
 const LIMIT_MS = 15 * 60_000;
 
@@ -12,6 +14,9 @@ interface Status {
   conditions?: { type: string; status: string; message: string; observedGeneration?: number }[];
   lastAppliedRevision?: string;
   lastHealthy?: { revision: string };
+  // Of Argo CD.
+  sync?: { status: string; revision?: string; comparedTo?: { source: object } };
+  health?: { status: string };
 }
 
 function resourceFor({ apiVersion, kind }: KubeObject): typeof CONFIG_MAPS {
@@ -35,19 +40,17 @@ export async function untilReady(
 ): Promise<void> {
   const [first] = objects;
   if (first === undefined) return;
-  const open = new Map(objects.map(({ metadata }) => [metadata.uid, metadata.generation]));
+  const open = new Map(objects.map((one) => [one.metadata.uid, one]));
   const all = Promise.withResolvers<undefined>();
   let latest = '';
   const seen = (object: KubeObject): void => {
     const { uid, name } = object.metadata;
-    const { conditions = [], lastAppliedRevision, lastHealthy } = (object['status'] ?? {}) as Status;
-    const verdicts = conditions.filter(({ type }) => type === 'Ready' || type === 'Healthy');
-    const isReady =
-      verdicts.some(
-        ({ type, observedGeneration }) => type === 'Ready' && observedGeneration === open.get(uid),
-      ) && verdicts.every(({ status }) => status === 'True');
-    if (isReady && (lastAppliedRevision ?? lastHealthy?.revision ?? '').includes(commit)) open.delete(uid);
-    else if (open.has(uid)) latest = `${name}: ${verdicts.map(({ message }) => message).join('; ')}`;
+    const { isReady, revision, message } = (object.kind === 'Application' ? byArgo : byConditions)(
+      object,
+      open.get(uid),
+    );
+    if (isReady && revision.includes(commit)) open.delete(uid);
+    else if (open.has(uid)) latest = `${name}: ${message}`;
     if (open.size === 0) all.resolve(undefined);
   };
   const selected = { labelSelector: `part=${first.metadata.labels?.['part'] ?? ''}` };
@@ -66,4 +69,34 @@ export async function untilReady(
     stop.abort();
   });
   await running;
+}
+
+interface Readiness {
+  isReady: boolean;
+  revision: string;
+  message: string;
+}
+
+function byConditions(object: KubeObject, written: KubeObject | undefined): Readiness {
+  const { conditions = [], lastAppliedRevision, lastHealthy } = (object['status'] ?? {}) as Status;
+  const verdicts = conditions.filter(({ type }) => type === 'Ready' || type === 'Healthy');
+  const isCurrent = verdicts.some(
+    ({ type, observedGeneration }) => type === 'Ready' && observedGeneration === written?.metadata.generation,
+  );
+  return {
+    isReady: isCurrent && verdicts.every(({ status }) => status === 'True'),
+    revision: lastAppliedRevision ?? lastHealthy?.revision ?? '',
+    message: verdicts.map(({ message }) => message).join('; '),
+  };
+}
+
+/** An Application has no observed generation, but says which source it has compared. */
+function byArgo(object: KubeObject, written: KubeObject | undefined): Readiness {
+  const { sync, health, conditions = [] } = (object['status'] ?? {}) as Status;
+  const isCurrent = isDeepStrictEqual(sync?.comparedTo?.source, valueAt(written, '/spec/source'));
+  return {
+    isReady: isCurrent && sync?.status === 'Synced' && health?.status === 'Healthy',
+    revision: sync?.revision ?? '',
+    message: [sync?.status, health?.status, ...conditions.map(({ message }) => message)].join('; '),
+  };
 }

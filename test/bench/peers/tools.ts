@@ -1,4 +1,4 @@
-// The same work in the terms of Convoy and of Flux. Both read one Git repository, and wait for health.
+// The same work in the terms of Convoy, Flux and Argo CD. All read one Git repository, and wait for health.
 import { SYNC } from '../../../api/annotations.ts';
 import { API_VERSION } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
@@ -74,5 +74,30 @@ export function fluxOn(url: string, namespace: string): Tool {
       Array.from({ length: STEPS }, (_, step) =>
         kustomization(`step-${step}`, `steps/${step}`, step === 0 ? [] : [{ name: `step-${step - 1}` }]),
       ),
+  };
+}
+
+export const ARGO_NAMESPACE = 'argocd';
+
+/** Argo CD has one interval for all Applications, which stays at its default. */
+export function argoOn(repoURL: string, namespace: string, syncOptions: readonly string[]): Tool {
+  const application = (name: string, source: object, annotations = {}): KubeObject => ({
+    ...{ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' },
+    metadata: { name: `${namespace}-${name}`, namespace: ARGO_NAMESPACE, annotations },
+    spec: {
+      project: 'default',
+      source: { repoURL, targetRevision: 'main', ...source },
+      destination: { server: 'https://kubernetes.default.svc', namespace },
+      syncPolicy: { automated: { prune: true, selfHeal: true }, syncOptions },
+    },
+  });
+  return {
+    agent: /^(?:argocd|kubectl)/,
+    sources: () => [],
+    chart: (name, valuesObject) =>
+      application(name, { path: 'web', helm: { releaseName: name, valuesObject } }),
+    folder: (name) => application(name, { path: name }),
+    pushed: (name) => application(name, { path: name }, { 'argocd.argoproj.io/refresh': 'normal' }),
+    steps: () => [application('steps', { path: 'sync-waves', directory: { recurse: true } })],
   };
 }

@@ -1,4 +1,4 @@
-// What is measured for each tool (docs/operation/performance.md, "Beside Flux").
+// What is measured for each tool (docs/operation/performance.md, "Beside Flux and Argo CD").
 import { setTimeout as elapse } from 'node:timers/promises';
 import pMap from 'p-map';
 import type { KubeObject } from '../../../api/object.ts';
@@ -9,11 +9,15 @@ import { type Installation, say } from '../installation.ts';
 import { type Cost, costOf, medianCost } from '../meter.ts';
 import { ship, untilReady, write } from './ship.ts';
 import type { Tool } from './tools.ts';
+import { treeMiB } from '../../support/ownMemory.ts';
+import { median } from '../measure.ts';
 
 const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 100);
 const TOGETHER = 10;
 const PUSHES = 7;
-const REST_SECONDS = Number(process.env['BENCH_REST_SECONDS'] ?? 60);
+const REST_SECONDS = Number(process.env['BENCH_REST_SECONDS'] ?? 180);
+/** The memory at rest is the median of the last seconds, since a reconcile may run in one of them. */
+const SAMPLES = 11;
 
 export interface Entrant {
   run: string;
@@ -21,7 +25,10 @@ export interface Entrant {
   toolIn: (namespace: string) => Tool;
 }
 
-export type Costs = Record<'install' | 'upgrade' | 'rest' | 'push' | 'steps', Cost>;
+type Work = Record<'install' | 'upgrade' | 'rest' | 'push' | 'steps', Cost>;
+
+/** Memory is that of all processes of the tool together. */
+export type Costs = Work & { peakMiB: number; restMiB: number };
 
 export class Course {
   readonly #on: Installation;
@@ -34,13 +41,14 @@ export class Course {
 
   async run(repository: Repository): Promise<Costs> {
     const push = await this.#pushes(repository);
-    const charts = await this.#charts();
+    const { restMiB, ...charts } = await this.#charts();
     const { tool, placed } = await this.#namespace('steps');
     const steps = await this.#measure('steps', () => ship(this.#on.client, tool.steps().map(placed)));
-    return { ...charts, push, steps };
+    const work = { ...charts, push, steps };
+    return { ...work, restMiB, peakMiB: Math.max(...Object.values(work).map(({ peakMiB }) => peakMiB)) };
   }
 
-  async #charts(): Promise<Pick<Costs, 'install' | 'upgrade' | 'rest'>> {
+  async #charts(): Promise<Pick<Costs, 'install' | 'upgrade' | 'rest' | 'restMiB'>> {
     const places = await pMap(Array.from({ length: RELEASES / TOGETHER }), () => this.#namespace('charts'));
     const shipAll = (round: string, interval = '1h'): Promise<void> => {
       const values = { replicaCount: 0, podAnnotations: { round } };
@@ -52,10 +60,18 @@ export class Course {
     const install = await this.#measure('install', () => shipAll('one'));
     const upgrade = await this.#measure('upgrade', () => shipAll('two'));
     await shipAll('two', '1m');
-    await elapse(REST_SECONDS * 100);
-    const rest = await this.#measure('rest', () => elapse(REST_SECONDS * 1000));
+    const samples: number[] = [];
+    const rest = await this.#measure('rest', async () => {
+      await elapse((REST_SECONDS - SAMPLES) * 1000);
+      while (samples.length < SAMPLES) {
+        await elapse(1000);
+        samples.push(this.#entrant.pids.reduce((sum, pid) => sum + treeMiB(pid), 0));
+      }
+    });
+    const restMiB = Math.round(median(samples));
+    say(`${this.#entrant.run}, after the rest: ${restMiB} MiB`);
     await shipAll('two');
-    return { install, upgrade, rest };
+    return { install, upgrade, rest, restMiB };
   }
 
   async #pushes(repository: Repository): Promise<Cost> {
@@ -90,7 +106,7 @@ export class Course {
     });
     const placed = (object: KubeObject): KubeObject => ({
       ...object,
-      metadata: { ...object.metadata, namespace, labels: { bench: run, part: `${run}-${part}` } },
+      metadata: { namespace, ...object.metadata, labels: { part: `${run}-${part}` } },
     });
     const tool = toolIn(namespace);
     for (const source of tool.sources()) await ship(client, [placed(source)]);
