@@ -126,7 +126,11 @@ export async function restore(
       created.push(
         (await plane.api.must('POST', `${path}?fieldManager=velero`, asRestored(object))) as KubeObject,
       );
-      await plane.api.must('PATCH', `${path}/${name}`, { metadata: { managedFields } });
+      const { status, body } = await plane.api.request('PATCH', `${path}/${name}`, {
+        metadata: { managedFields },
+      });
+      // A ReplicaSet that has its pods already deletes a restored one at once.
+      if (status >= 400 && status !== 404) throw new Error(`PATCH ${path}/${name}: ${JSON.stringify(body)}`);
     }
     if (plural === FIRST[0]) await plane.kubectl('wait', '--for=condition=Established', plural, '--all');
   }

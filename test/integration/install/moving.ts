@@ -91,7 +91,9 @@ export type Setting = Awaited<ReturnType<typeof setting>>;
 /** The commands below a heading of a page, one for each line. */
 export function commandsIn(page: string, heading: string): string[] {
   const [section = ''] = readPage(page).split(`# ${heading}\n`)[1]?.split('\n#') ?? [];
-  return blocksIn(section).flatMap(({ text }) => text.trim().split(/\n\s*/));
+  return blocksIn(section)
+    .filter(({ lang }) => lang === 'sh')
+    .flatMap(({ text }) => text.trim().split(/\n\s*/));
 }
 
 /** The commands that `import --write` has printed. */
