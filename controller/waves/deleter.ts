@@ -1,4 +1,4 @@
-// Deletes objects of a Release: for a prune, a purge, or the deletion of the Release itself (docs/reference/deletion.md).
+// Deletes objects of a Release: for a prune, a purge, or the deletion of the Release itself (docs/reference/deletion.md, "Prune and deletion").
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { keyString, storeKey } from '../../api/object.ts';
 import { partition } from '../../apply/cluster/cluster.ts';

@@ -1,4 +1,4 @@
-// The procedures of docs/operation/backup.md with the real Velero. They also judge its imitation in test/support/backup.ts.
+// The procedures of the manual for backups, with the real Velero. They also judge its imitation in test/support/backup.ts.
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { ControlPlane } from '../controlplane/controlPlane.ts';
 import { buildUp, expectAsBefore, succeed } from '../integration/install/drill.ts';
