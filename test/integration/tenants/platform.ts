@@ -8,7 +8,6 @@ import type { Release } from '../../../api/release.ts';
 import { CONTROLLER_USER } from '../../../engine/admission/registration.ts';
 import { conditionOf } from '../../../engine/status/conditions.ts';
 import { ApiAccess, type ApiObject, type Reply } from '../../controlplane/apiAccess.ts';
-import { slowness } from '../../controlplane/limits.ts';
 import { createNamespace } from '../../controlplane/fixture.ts';
 import { ControllerProcess } from '../../support/controllerProcess.ts';
 import { limitMemory, type MemoryLimit } from '../../support/memoryLimit.ts';
@@ -19,8 +18,8 @@ import { expectWithin } from '../../support/timeLimits.ts';
 const INSTALL = new URL('../../../manifests/install/', import.meta.url).pathname;
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
-/** The time in which a Release of a neighbour has to be applied during an attack: 2 s on a machine of the usual speed. */
-const NEIGHBOUR_LIMIT_MS = 2_000 * slowness();
+/** The time in which a Release of a neighbour has to be applied during an attack. */
+const NEIGHBOUR_LIMIT_MS = 2_000;
 
 const ACCOUNT_RIGHTS = [
   { apiGroups: [''], resources: ['configmaps', 'secrets'], verbs: ['*'] },

@@ -1,12 +1,11 @@
 import { test } from 'vitest';
-import { slowness } from '../../controlplane/limits.ts';
 import { tarGzOf } from '../../support/archive.ts';
 import { configMap, usePlatform } from './platform.ts';
 import { expectWithin, TIMED_ONLY } from '../../support/timeLimits.ts';
 
 const platform = usePlatform();
 
-const LIMIT_MS = 50 * slowness();
+const LIMIT_MS = 50;
 const DOCUMENTS = 1_000;
 const ROUNDS = 5;
 

@@ -6,7 +6,6 @@ import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Content } from '../../../api/release.ts';
 import { tied } from '../../controlplane/processes.ts';
-import { slowness } from '../../controlplane/limits.ts';
 import { CHART } from '../../sources/chart.ts';
 import { FileServer } from '../../sources/fileServer.ts';
 import { tarGzOf } from '../../support/archive.ts';
@@ -51,6 +50,8 @@ interface Case {
   file: Buffer | RequestListener;
   type?: NonNullable<Content['type']>;
   says: RegExp;
+  /** Only helm's own limits can tell this chart from a large one (docs/operation/performance.md, "Bad sources"). */
+  inHelm?: { seconds: number };
 }
 
 const CASES: readonly Case[] = [
@@ -98,18 +99,22 @@ const CASES: readonly Case[] = [
     type: 'helm',
     file: chart('{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}'),
     says: /helm (took longer than|needs more memory than)/,
+    // helm-loop and a small run of helm have two seconds each, before the run with the whole budget.
+    inHelm: { seconds: 2 * 2 + DEFAULT_BUDGET.cpuMs / 1000 + LIMITS.seconds },
   },
   {
     name: 'a chart that takes all memory',
     type: 'helm',
     file: chart('{{ range until 2000000000 }}{{ end }}'),
     says: /helm needs more memory than/,
+    inHelm: { seconds: LIMITS.seconds },
   },
   {
     name: 'a chart with too much output',
     type: 'helm',
     file: chart('{{ repeat 100000000 "a" }}'),
     says: /helm (needs more memory than|wrote more than|failed)/,
+    inHelm: { seconds: 10 },
   },
   {
     name: 'a chart that includes itself',
@@ -139,7 +144,7 @@ test('Hostile sources are rejected by name, quickly, and without much memory', a
     });
   }
   const tooMuch: string[] = [];
-  for (const [index, { name, file, type = 'yaml', says }] of CASES.entries()) {
+  for (const [index, { name, file, type = 'yaml', says, inHelm }] of CASES.entries()) {
     const path = `/${index}.tgz`;
     if (typeof file === 'function') server.others.set(path, file);
     else server.files.set(path, file);
@@ -154,14 +159,9 @@ test('Hostile sources are rejected by name, quickly, and without much memory', a
     const extraMiB = needed - (needs[type] ?? 0);
     const use = `${name}: ${seconds.toFixed(1)} s, ${Math.round(extraMiB)} MiB`;
     console.log(use);
-    // Only the limits of helm can tell these charts from large ones: it has all its output in memory before it writes any.
-    // The process that starts helm comes on top.
-    const mostMiB = /^a chart (that takes all memory|that computes|with too much output)/.test(name)
-      ? DEFAULT_BUDGET.memoryMiB + LIMITS.extraMiB
-      : LIMITS.extraMiB;
-    // Nothing but its budget of CPU time ends a computation.
-    const budgetSeconds = name.startsWith('a chart that computes') ? DEFAULT_BUDGET.cpuMs / 1000 : 0;
-    const mostSeconds = budgetSeconds + LIMITS.seconds * slowness();
+    // The process that starts helm comes on top of its budget.
+    const mostMiB = LIMITS.extraMiB + (inHelm ? DEFAULT_BUDGET.memoryMiB : 0);
+    const mostSeconds = (inHelm ?? LIMITS).seconds;
     expect(readyMessage(await releases.get(release)), name).toMatch(says);
     if ((ARE_TIMES_CHECKED && seconds > mostSeconds) || extraMiB > mostMiB) tooMuch.push(use);
   }

@@ -2,7 +2,6 @@ import pMap from 'p-map';
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
 import { Repository } from '../../../sources/repository.ts';
-import { slowness } from '../../../controlplane/limits.ts';
 import { serveRepository } from '../../../sources/servedRepository.ts';
 import { sized } from '../../../support/size.ts';
 import { syncToken } from '../../../support/syncToken.ts';
@@ -14,7 +13,7 @@ const releases = useReleases(['--allow-loopback-sources']);
 
 const COUNT = sized({ short: 50, long: 200 });
 /** For the Release that a pipeline calls after a push. */
-const LIMIT_MS = 2_000 * slowness();
+const LIMIT_MS = 2_000;
 const names = Array.from({ length: COUNT }, (_, index) => `r${index}`);
 
 const applies =
