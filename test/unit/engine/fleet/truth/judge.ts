@@ -45,6 +45,9 @@ export class Judge {
     this.#decided = { atOnce: false, bypasses: false, aborted: false };
     this.#shown.clear();
     this.#updating.clear();
+    // The levels from before went with the Fleet. If no member has another version either, a tolerance has nothing to compare with.
+    for (const version of this.#isRelative ? this.#withErrors : [])
+      if (this.#estate.members.every((one) => one.runsOnly(version))) this.#free.add(version);
   }
 
   expect(holds: boolean, what: string): void {
@@ -152,10 +155,12 @@ export class Judge {
 
   /** A tolerance compares with the version before, which a user may have forced through with the same errors. */
   #isNoWorse(): boolean {
-    const { fleet, rollout } = this.#estate;
-    const { sourceVersion = '' } = rollout.spec;
-    const isRelative = fleet.spec.gate?.signals?.[0]?.tolerance !== undefined;
-    return isRelative && this.#free.has(sourceVersion) && this.#withErrors.has(sourceVersion);
+    const { sourceVersion = '' } = this.#estate.rollout.spec;
+    return this.#isRelative && this.#free.has(sourceVersion) && this.#withErrors.has(sourceVersion);
+  }
+
+  get #isRelative(): boolean {
+    return this.#estate.fleet.spec.gate?.signals?.[0]?.tolerance !== undefined;
   }
 
   #judgeCompletion(version: string): void {
