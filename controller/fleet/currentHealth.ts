@@ -15,23 +15,44 @@ function healthyIn({ view }: Known, rollout: FleetRollout | undefined): string[]
     .map(({ key }) => key);
 }
 
-/** Waits until the health that a rollout goes on by is up to date: before its first update, that in the Fleets which it requires. */
-export async function awaitHealth(
+/** The Fleets whose health a rollout goes on by. */
+export interface Witnesses {
+  rollout: FleetRollout | undefined;
+  own: Known;
+  /** Only before its first update, and only those with a healthy member of its version. */
+  others: readonly Known[];
+}
+
+export function witnessesOf(
   rollout: FleetRollout | undefined,
-  { own, required }: { own: Known; required: readonly Known[] },
-  signal: AbortSignal,
-): Promise<void> {
-  const healthy = healthyIn(own, rollout);
+  own: Known,
+  required: readonly Known[],
+): Witnesses {
+  const needsOthers =
+    required.length > 0 &&
+    healthyIn(own, rollout).length === 0 &&
+    rollout?.status?.canary?.skippedBy === undefined;
+  return {
+    rollout,
+    own,
+    others: needsOthers ? required.filter((other) => healthyIn(other, rollout).length > 0) : [],
+  };
+}
+
+/** Names what `awaitHealth` checks. A required Fleet can join later, as with its first tick after a restart. */
+export function subjectsOf({ rollout, own, others }: Witnesses): Set<string> {
+  return new Set([own, ...others].map(({ uid }) => `${uid} ${rollout?.spec.version ?? ''}`));
+}
+
+/** Waits until the health of the witnesses is up to date. */
+export async function awaitHealth({ rollout, own, others }: Witnesses, signal: AbortSignal): Promise<void> {
   const check = async (other: Known): Promise<void> => {
-    const theirs = healthyIn(other, rollout);
-    if (theirs.length === 0) return;
-    await other.source?.catchUp(signal, theirs);
+    await other.source?.catchUp(signal, healthyIn(other, rollout));
     const { view } = other;
     other.wake();
     await other.ticked.until(() => other.view !== view, TICK_MS, signal);
   };
-  const needsOthers = healthy.length === 0 && rollout?.status?.canary?.skippedBy === undefined;
-  await Promise.all([own.source?.catchUp(signal, healthy), ...(needsOthers ? required.map(check) : [])]);
+  await Promise.all([own.source?.catchUp(signal, healthyIn(own, rollout)), ...others.map(check)]);
 }
 
 /** A required Fleet with the counts of its last tick: those in its status can be 30 seconds old, or from before a restart. */

@@ -32,7 +32,7 @@ import type { Promoting } from '../../engine/fleet/members/promotion.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Samples } from './samples.ts';
 import { signalValues } from './values.ts';
-import { asLastSeen, awaitHealth } from './currentHealth.ts';
+import { asLastSeen, awaitHealth, subjectsOf, type Witnesses, witnessesOf } from './currentHealth.ts';
 import { makeWrites, MEMBER } from './writer.ts';
 import type { PrometheusServer } from './prometheus.ts';
 
@@ -211,7 +211,7 @@ export class Fleets {
 
   async #reconcile(fleet: Fleet, { key, signal }: Turn): Promise<Requeue> {
     const known = this.#knownOf(key, fleet);
-    const [{ lastMs }, { isFresh }] = [known, known.freshness];
+    const [{ lastMs }, { subjects: fresh }] = [known, known.freshness];
     const isCurrent = this.#hasLists() && known.written.areSeen;
     const written =
       isCurrent && (await syncCheckpoint(this.#services.home.client, fleet, this.#records.rolloutOf(fleet)));
@@ -228,10 +228,11 @@ export class Fleets {
         : await this.#see(fleet, known, source, signal));
     if (seen === undefined) return { isPostponed: true, requeueAfterMs: APART_MS };
     const decision = this.#tick(fleet, known, seen);
-    if (decision.isFinal === true && !isFresh) {
+    const witnesses = decision.isFinal === true ? this.#witnessesOf(fleet, known) : undefined;
+    if (witnesses !== undefined && !subjectsOf(witnesses).isSubsetOf(fresh)) {
       // The next tick decides again, and counts the time of this one.
       known.lastMs = lastMs;
-      known.freshness.renew(() => this.#catchUp(fleet, known, signal));
+      known.freshness.renew(subjectsOf(witnesses), () => this.#catchUp(witnesses, signal));
       return { isPostponed: true };
     }
     await this.#write(fleet, known, decision);
@@ -242,12 +243,16 @@ export class Fleets {
     return ms === Infinity ? {} : { requeueAfterMs: ms };
   }
 
-  #catchUp(fleet: Fleet, own: Known, signal: AbortSignal): Promise<unknown> {
+  #witnessesOf(fleet: Fleet, own: Known): Witnesses {
     const required = (fleet.spec.requires ?? []).flatMap(
       ({ fleet: name = '' }) => this.#known.get(storeKey({ ...fleet.metadata, name })) ?? [],
     );
+    return witnessesOf(this.#records.rolloutOf(fleet), own, required);
+  }
+
+  #catchUp(witnesses: Witnesses, signal: AbortSignal): Promise<unknown> {
     return Promise.all([
-      awaitHealth(this.#records.rolloutOf(fleet), { own, required }, signal),
+      awaitHealth(witnesses, signal),
       this.#fleets.catchUp('Fleets', signal),
       this.#records.actions.catchUp('FleetActions', signal),
     ]);

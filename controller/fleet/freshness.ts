@@ -5,6 +5,7 @@ const FRESH_MS = 5_000;
 export class Freshness {
   readonly #wake: () => void;
   #atMs = -Infinity;
+  #subjects: ReadonlySet<string> = new Set();
   #isRunning = false;
   #failure: { error: unknown; atMs: number } | undefined;
 
@@ -12,26 +13,28 @@ export class Freshness {
     this.#wake = wake;
   }
 
-  get isFresh(): boolean {
-    return performance.now() - this.#atMs < FRESH_MS;
+  /** What has caught up a moment ago. A decision that depends on anything else needs another catch-up. */
+  get subjects(): ReadonlySet<string> {
+    return performance.now() - this.#atMs < FRESH_MS ? this.#subjects : new Set();
   }
 
   /**
    * Lets the watches catch up, unless they are doing so, and wakes the Fleet afterwards.
    * @throws the error of the last try, if that has just ended
    */
-  renew(catchUp: () => Promise<unknown>): void {
+  renew(subjects: ReadonlySet<string>, catchUp: () => Promise<unknown>): void {
     const failure = this.#failure;
     if (failure !== undefined && performance.now() - failure.atMs < FRESH_MS) throw failure.error;
     if (this.#isRunning) return;
     this.#isRunning = true;
-    void this.#run(catchUp);
+    void this.#run(subjects, catchUp);
   }
 
-  async #run(catchUp: () => Promise<unknown>): Promise<void> {
+  async #run(subjects: ReadonlySet<string>, catchUp: () => Promise<unknown>): Promise<void> {
     try {
       await catchUp();
       this.#atMs = performance.now();
+      this.#subjects = subjects;
     } catch (error) {
       this.#failure = { error, atMs: performance.now() };
     }

@@ -1,5 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { subjectsOf, witnessesOf } from '../../../controller/fleet/currentHealth.ts';
+import type { Known } from '../../../controller/fleet/known.ts';
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import { Freshness } from '../../../controller/fleet/freshness.ts';
+
+const OWN = new Set(['own']);
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -7,24 +12,44 @@ afterEach(() => void vi.useRealTimers());
 test('ticks share one catch-up, which wakes the Fleet and counts for five seconds', async () => {
   const [wake, catchUp] = [vi.fn<() => void>(), vi.fn<() => Promise<void>>(() => Promise.resolve())];
   const freshness = new Freshness(wake);
-  freshness.renew(catchUp);
-  freshness.renew(catchUp);
-  expect(freshness.isFresh).toBe(false);
+  freshness.renew(OWN, catchUp);
+  freshness.renew(OWN, catchUp);
+  expect(OWN.isSubsetOf(freshness.subjects)).toBe(false);
   await vi.advanceTimersByTimeAsync(4_999);
-  expect([freshness.isFresh, catchUp.mock.calls.length, wake.mock.calls.length]).toEqual([true, 1, 1]);
+  expect([OWN.isSubsetOf(freshness.subjects), catchUp.mock.calls.length, wake.mock.calls.length]).toEqual([
+    true,
+    1,
+    1,
+  ]);
   await vi.advanceTimersByTimeAsync(1);
-  expect(freshness.isFresh).toBe(false);
+  expect(OWN.isSubsetOf(freshness.subjects)).toBe(false);
 });
 
 test('the next ticks report a failure, and a later one tries again', async () => {
   const wake = vi.fn<() => void>();
   const freshness = new Freshness(wake);
-  freshness.renew(() => Promise.reject(new Error('silent')));
+  freshness.renew(OWN, () => Promise.reject(new Error('silent')));
   await vi.advanceTimersByTimeAsync(0);
-  expect([freshness.isFresh, wake.mock.calls.length]).toEqual([false, 1]);
-  expect(() => freshness.renew(() => Promise.resolve())).toThrow('silent');
+  expect([OWN.isSubsetOf(freshness.subjects), wake.mock.calls.length]).toEqual([false, 1]);
+  expect(() => freshness.renew(OWN, () => Promise.resolve())).toThrow('silent');
   await vi.advanceTimersByTimeAsync(5_000);
-  freshness.renew(() => Promise.resolve());
+  freshness.renew(OWN, () => Promise.resolve());
   await vi.advanceTimersByTimeAsync(0);
-  expect(freshness.isFresh).toBe(true);
+  expect(OWN.isSubsetOf(freshness.subjects)).toBe(true);
+});
+
+test('a catch-up does not cover a required Fleet that has its first tick later, nor another version', async () => {
+  const member = { key: 'apps/own', version: '1.1.0', isHealthy: true, isReachable: true };
+  const fleet = (uid: string, ...members: object[]) => ({ uid, view: { members } }) as Known;
+  const subjects = (version: string, required: Known) =>
+    subjectsOf(witnessesOf({ spec: { version } } as FleetRollout, fleet('prod'), [required]));
+  const freshness = new Freshness(() => undefined);
+  freshness.renew(subjects('1.1.0', fleet('staging')), () => Promise.resolve());
+  await vi.advanceTimersByTimeAsync(0);
+  const asked = [
+    subjects('1.1.0', fleet('staging')),
+    subjects('1.1.0', fleet('staging', member)),
+    subjects('1.2.0', fleet('staging')),
+  ];
+  expect(asked.map((one) => one.isSubsetOf(freshness.subjects))).toEqual([true, false, false]);
 });
