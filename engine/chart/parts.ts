@@ -1,11 +1,11 @@
 // Decides which hooks run in a namespace that is new to a Release (docs/operation/backup.md, "Which hooks run").
-import { MANAGED_BY_LABEL, PREFIX, RELEASE_LABEL } from '../../api/annotations.ts';
+import { CHART_HOOK, HOOK, MANAGED_BY_LABEL, PREFIX, RELEASE_LABEL } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import { groupKindOf, groupOf, type KubeObject } from '../../api/object.ts';
 import type { ReleaseStatus } from '../../api/release.ts';
 import { managedFieldsOf } from '../drift/mark.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
-import { helmPhasesOf } from '../objects/helmAnnotations.ts';
+import { helmPhasesOf, listIn } from '../objects/helmAnnotations.ts';
 import { isRestoredByVelero, showsInstallation } from '../objects/installed.ts';
 import { listAt, podSpecOf } from '../objects/podSpec.ts';
 import { textAt, valueAt } from '../objects/pointer.ts';
@@ -57,11 +57,12 @@ export const isWorkload = ({ group, kind }: { group: string; kind: string }): bo
 /** The objects that may exist, with the first claim of each template. Hooks that run are left out. */
 export function soughtAmong(objects: readonly KubeObject[], namespace: string): Sought[] {
   const all = objects.flatMap((object): Sought[] => {
-    const isHook = helmPhasesOf(object).length > 0;
+    const isHook =
+      [...helmPhasesOf(object), ...listIn(object, CHART_HOOK), ...listIn(object, HOOK)].length > 0;
     const isData = isConfig(object) || object.kind === CLAIM;
     if (isHook && !isData) return [];
     const lookup = lookupOf(object, namespace);
-    const own = { ...lookup, counts: showsInstallation(object, lookup.namespace) };
+    const own = { ...lookup, counts: !isHook && showsInstallation(object, lookup.namespace) };
     const part = isHook ? 'optional' : isData ? 'data' : partOf(object);
     return [{ ...own, part, labels: labelsOf(object.metadata.labels) }, ...claimsOf(object, own)];
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RELEASE_LABEL } from '../../../../api/annotations.ts';
+import { CHART_HOOK, HOOK, RELEASE_LABEL } from '../../../../api/annotations.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import { type Arrival, findingsOf, partsIn, soughtAmong, verdictOf } from '../../../../engine/chart/parts.ts';
 
@@ -68,4 +68,20 @@ test.each<[string, string, KubeObject[], { arrival?: Arrival; hasVersion?: boole
 )('%s: %s', (_, verdict, live, { arrival, hasVersion = true, render = ALL }) => {
   const findings = findingsOf(partsIn(soughtAmong(render, 'a'), 'a'), live, arrival);
   expect(verdictOf(findings, { arrival, hasVersion })).toBe(verdict);
+});
+
+test.each([
+  ['Helm', { 'helm.sh/hook': 'pre-install' }],
+  ['Argo CD', { 'argocd.argoproj.io/hook': 'PreSync', [CHART_HOOK]: 'preSync' }],
+  ['Convoy', { [HOOK]: 'preSync' }],
+])('a hook of %s shows no installation, and is no missing workload', (_, annotations) => {
+  const hooks = [withMetadata(bare, { annotations }), withMetadata(stateless, { annotations })];
+  const sought = partsIn(soughtAmong([settings, ...hooks], 'a'), 'a');
+  const verdictWith = (...live: KubeObject[]) =>
+    verdictOf(findingsOf(sought, live, undefined), { arrival: undefined, hasVersion: true });
+  expect([verdictWith(bare), verdictWith(...hooks), verdictWith(settings)]).toEqual([
+    'Install',
+    'Install',
+    'Continue',
+  ]);
 });
