@@ -125,7 +125,13 @@ class Side {
     if ('outcome' in step) return await tool.apply(step.input, step.outcome, index);
     if (step.is === 'pin') return await tool.pin(step.to);
     if (step.is === 'rotation by hand') return await tool.rotate(step.password);
-    if (step.is === 'delete') return await tool.delete();
+    if (step.is === 'delete') {
+      // A takeover leaves the Pod of Helm's failed revision, with a warning. Helm's record counts until the user deletes that Pod.
+      const { cluster, target } = this.#place;
+      const failure = await tool.delete();
+      await cluster.kubectl('delete', 'pod', 'worker', '-n', target.namespace, '--ignore-not-found');
+      return failure;
+    }
     if (!('input' in step)) {
       const { cluster, target } = this.#place;
       const metadata = { annotations: { 'helm.sh/resource-policy': 'keep' } };

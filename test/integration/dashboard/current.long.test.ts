@@ -84,7 +84,8 @@ test('Rights are checked when a page opens, not with each change', async () => {
     ({ stage, objectRef }) =>
       stage === 'RequestReceived' && objectRef?.resource === 'selfsubjectaccessreviews',
   );
-  expect(reviews).toHaveLength(1);
+  // One for the actions, and one for the Secrets with the versions.
+  expect(reviews).toHaveLength(2);
 });
 
 test('After the command has stopped, the last data is grey and the actions are off', async () => {

@@ -41,6 +41,16 @@ beforeAll(async () => {
   await asAdmin('create', 'serviceaccount', 'deployer', '-n', OWN);
   await grant('deployer', 'get,create,patch,delete');
   await grant('convoy-controller', 'get,list,watch');
+  // A prune lists the workloads, to see what is in use.
+  await asAdmin(
+    'create',
+    'rolebinding',
+    'view',
+    '-n',
+    OWN,
+    '--clusterrole=view',
+    `--serviceaccount=${OWN}:deployer`,
+  );
   // The authorizer sees the change a little later.
   const needed = [
     { verb: 'watch', resource: 'services', namespace: OWN },
@@ -53,6 +63,12 @@ beforeAll(async () => {
       async () => expect(await mayDo(plane().api, USER, right, GROUPS)).toBe(true),
       WAIT_LIMIT_MS,
     );
+  const pods = { verb: 'list', resource: 'pods', namespace: OWN };
+  const deployer = `system:serviceaccount:${OWN}:deployer`;
+  await vi.waitFor(
+    async () => expect(await mayDo(plane().api, deployer, pods, GROUPS)).toBe(true),
+    WAIT_LIMIT_MS,
+  );
   const kubeconfig = await plane().kubeconfigFor(USER, GROUPS);
   controller = await ControllerProcess.start(kubeconfig, ['--leader-elect', `--namespace=${OWN}`]);
   await controller.logged('this process leads');
