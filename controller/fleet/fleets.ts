@@ -229,7 +229,7 @@ export class Fleets {
     if (seen === undefined) return { isPostponed: true, requeueAfterMs: APART_MS };
     const decision = this.#tick(fleet, known, seen);
     const witnesses = decision.isFinal === true ? this.#witnessesOf(fleet, known) : undefined;
-    if (witnesses !== undefined && !subjectsOf(witnesses).isSubsetOf(fresh)) {
+    if (witnesses !== undefined && [...subjectsOf(witnesses)].some((one) => !fresh.has(one))) {
       // The next tick decides again, and counts the time of this one.
       known.lastMs = lastMs;
       known.freshness.renew(subjectsOf(witnesses), () => this.#catchUp(witnesses, signal));

@@ -40,7 +40,7 @@ test('the next ticks report a failure, and a later one tries again', async () =>
 
 test('a catch-up does not cover a required Fleet that has its first tick later, nor another version', async () => {
   const member = { key: 'apps/own', version: '1.1.0', isHealthy: true, isReachable: true };
-  const fleet = (uid: string, ...members: object[]) => ({ uid, view: { members } }) as Known;
+  const fleet = (uid: string, ...members: object[]) => ({ uid, view: { members } }) as unknown as Known;
   const subjects = (version: string, required: Known) =>
     subjectsOf(witnessesOf({ spec: { version } } as FleetRollout, fleet('prod'), [required]));
   const freshness = new Freshness(() => undefined);
