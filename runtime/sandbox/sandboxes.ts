@@ -35,6 +35,9 @@ export class Sandboxes<Job, Result> {
   readonly #busy = new Map<Sandbox, string>();
   /** Processes without a job, and the timer that ends each. */
   readonly #idle = new Map<Sandbox, NodeJS.Timeout>();
+  /** Jobs that have a place, and wait for a process. */
+  readonly #waiting = new Set<{ group: string }>();
+  #lastGroup: string | undefined;
   /** Resolves when a job ends. */
   #freed = Promise.withResolvers<undefined>();
   #freedMs = -Infinity;
@@ -76,17 +79,35 @@ export class Sandboxes<Job, Result> {
    * would only take memory, so it then starts only if the running jobs do not end.
    */
   async #take(group: string): Promise<Sandbox> {
-    const askedMs = performance.now();
+    const [askedMs, waiter] = [performance.now(), { group }];
+    this.#waiting.add(waiter);
     for (;;) {
+      if (this.#givesWay(group)) {
+        await within(this.#freed.promise, WARM_MS);
+        continue;
+      }
       const idle = [...this.#idle.keys()].findLast(({ isOver }) => !isOver);
-      const isServed = this.#busy.values().some((one) => one === group);
       const hasCore = this.#busy.size + 1 < (this.#options.cores ?? availableParallelism());
-      const helpsMs = this.#startedMs + (isServed || !hasCore ? WARM_MS : START_MS);
+      const helpsMs = this.#startedMs + (this.#isServed(group) || !hasCore ? WARM_MS : START_MS);
       const sinceMs = hasCore ? askedMs : Math.max(askedMs, this.#freedMs);
       const waitMs = Math.max(sinceMs + START_MS, helpsMs) - performance.now();
-      if (idle !== undefined || this.#busy.size === 0 || waitMs <= 0) return this.#open(idle, group);
+      if (idle !== undefined || this.#busy.size === 0 || waitMs <= 0) {
+        this.#waiting.delete(waiter);
+        return this.#open(idle, group);
+      }
       await within(this.#freed.promise, waitMs);
     }
+  }
+
+  /** A group does not get two processes in a row while another one waits and has none. */
+  #givesWay(group: string): boolean {
+    const isLeftOut = (other: { group: string }): boolean =>
+      other.group !== group && !this.#isServed(other.group);
+    return group === this.#lastGroup && this.#waiting.values().some(isLeftOut);
+  }
+
+  #isServed(group: string): boolean {
+    return this.#busy.values().some((one) => one === group);
   }
 
   #open(idle: Sandbox | undefined, group: string): Sandbox {
@@ -97,6 +118,7 @@ export class Sandboxes<Job, Result> {
     }
     const sandbox = idle ?? new Sandbox(this.#options.file, this.#options);
     this.#busy.set(sandbox, group);
+    this.#lastGroup = group;
     return sandbox;
   }
 

@@ -116,6 +116,23 @@ test.each([
   expect(new Set(await running.finally(vi.useRealTimers)).size).toBe(processes);
 });
 
+test.each([
+  ['goes on', { do: 'echo', value: 1 }],
+  ['runs out of memory', { do: 'parse', values: 20_000_000 }],
+] as const)(
+  'when a process %s after its job, the next turn goes to a group that has none',
+  async (_, job) => {
+    const made = sandboxes({ places: 3, cores: 2 });
+    vi.useFakeTimers({ toFake: ['performance'] });
+    const ended: string[] = [];
+    const run = (group: string, next: TestJob = { do: 'echo', value: 1 }) =>
+      made.run(next, { group }).finally(() => ended.push(group));
+    await Promise.allSettled([run('busy', job), run('busy'), run('busy'), run('busy'), run('other')]);
+    vi.useRealTimers();
+    expect(ended).toEqual(['busy', 'other', 'busy', 'busy', 'busy']);
+  },
+);
+
 test('only the last process lingers, and takes the next job', async () => {
   const made = sandboxes({ idleMs: 0, lingerMs: 600_000 });
   const pids = await Promise.all([pidOf(made, 'one', 4_000), pidOf(made, 'other')]);
