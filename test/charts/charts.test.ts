@@ -1,6 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release, ReleaseSpec } from '../../api/release.ts';
@@ -40,7 +41,10 @@ test.for(chartsIn(process.env['CONVOY_TEST_CHARTS'] ?? ''))('$name agrees with h
   const renders = [];
   for (const compatibility of COMPATIBILITIES) renders.push(await rendered(releases, compatibility));
   objects.push(...(await helm.createCrds()));
-  const [first, second] = [await helm.render(), await helm.render()];
+  const first = await helm.render();
+  // A field with the time of day only differs in another second.
+  await setTimeout(1_000);
+  const second = await helm.render();
   objects.push(...first);
   const random = new Set(differing(fieldsOf(first), fieldsOf(second)));
   for (const [index, own] of renders.entries()) {
