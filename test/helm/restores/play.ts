@@ -118,7 +118,7 @@ class Team {
       await this.#lose();
       await restore(
         this.#releases.cluster,
-        this.#only(({ metadata }) => /^(?:db|data)/.test(metadata.name)),
+        this.#only(({ metadata }) => /^(?:db$|data)/.test(metadata.name)),
       );
       this.#isPinned = false;
       await this.#install(this.#version);
