@@ -8,7 +8,7 @@ import type { Release } from '../../../api/release.ts';
 import { CONTROLLER_USER } from '../../../engine/admission/registration.ts';
 import { conditionOf } from '../../../engine/status/conditions.ts';
 import { ApiAccess, type ApiObject, type Reply } from '../../controlplane/apiAccess.ts';
-import { createNamespace } from '../../controlplane/fixture.ts';
+import { createNamespace, useCluster } from '../../controlplane/fixture.ts';
 import { ControllerProcess } from '../../support/controllerProcess.ts';
 import { limitMemory, type MemoryLimit } from '../../support/memoryLimit.ts';
 import { releasesPath, waitForReady } from '../../support/releases.ts';
@@ -185,10 +185,10 @@ export class Platform {
 }
 
 /** Provides the platform to a test file. After each test, both programs must still be there, within their memory limits. */
-export function usePlatform(): Platform {
+export function usePlatform(cluster = useCluster()): Platform {
   const webhookMemory = limitMemory(installed('webhook').memoryMiB);
   afterAll(() => webhookMemory.remove());
-  const platform = new Platform(useAdmission({ command: webhookMemory.command }));
+  const platform = new Platform(useAdmission({ command: webhookMemory.command, cluster }));
   beforeAll(async () => {
     webhookMemory.watch(platform.admission.webhook.pid);
     await platform.open();

@@ -1,9 +1,11 @@
 import { test } from 'vitest';
+import { useOwnCluster } from '../../controlplane/fixture.ts';
 import { tarGzOf } from '../../support/archive.ts';
 import { configMap, usePlatform } from './platform.ts';
 import { expectWithin, TIMED_ONLY } from '../../support/timeLimits.ts';
 
-const platform = usePlatform();
+// On the shared cluster, the times would include the work on what earlier files have left.
+const platform = usePlatform(useOwnCluster());
 
 const LIMIT_MS = 50;
 const DOCUMENTS = 1_000;

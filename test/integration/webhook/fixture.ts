@@ -157,8 +157,8 @@ export function useAdmission({
   replicas = 1,
   flags = [] as readonly string[],
   command = tied,
+  cluster = useCluster(),
 } = {}): Admission {
-  const cluster = useCluster();
   const admission = new Admission(cluster, useNamespace(cluster));
   beforeAll(async () => {
     // The namespace may already exist from another test file.
