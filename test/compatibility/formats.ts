@@ -2,7 +2,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The formats of stored data that were released, and the commits that wrote them (docs/operation/compatibility.md, "Stored data"). */
-export const FORMATS = { 1: '1ba436d', 2: 'a485c1b', 3: '4e8d206', 4: '25950bff', 5: '24fb06b8' } as const;
+export const FORMATS = {
+  1: '1ba436d',
+  2: 'a485c1b',
+  3: '4e8d206',
+  4: '25950bff',
+  5: '24fb06b8',
+  6: '552744ea',
+} as const;
 export type Format = keyof typeof FORMATS;
 
 /** What `record.ts` has recorded from a release. The files never change. */

@@ -16,7 +16,9 @@ import {
   createFleet,
   playChart,
   playChartStates,
+  playGrace,
   playReleases,
+  playRunningHook,
   playSet,
   playSetWithFleet,
   playWaiting,
@@ -77,6 +79,7 @@ async function play(cluster: ControlPlane): Promise<void> {
   await releases.untilGone('jobs', 'seed');
   if (format >= 4) await Promise.all([playChartStates(releases), playSet(api, releases)]);
   if (format >= 5) await Promise.all([playWaiting(releases), playSetWithFleet(api, releases)]);
+  if (format >= 6) await Promise.all([playGrace(releases), playRunningHook(releases)]);
   await createFleet(api, releases);
   const rollout = (
     version: string,

@@ -222,6 +222,35 @@ export async function playWaiting(stage: Stage): Promise<void> {
   await stage.until(({ status }) => status?.unpruned?.count === 2, name);
 }
 
+/** The longest duration that the schema allows. */
+const A_YEAR = '8760h';
+
+/** A Release with a claim in its grace. */
+export async function playGrace(stage: Stage): Promise<void> {
+  const name = 'graced';
+  const rest = configMapIn({ wave: 0 }, name);
+  const syncPolicy = { prune: { orphaned: true, grace: A_YEAR } };
+  await stage.create({ source: { inline: sourceOf(rest, claimOf(name)) }, syncPolicy }, { name });
+  await stage.ready('Applied', name);
+  await stage.inline(sourceOf(rest), name);
+  await stage.until(({ status }) => status?.unpruned?.objects[0]?.for === 'Grace', name);
+}
+
+/** A Release whose preSync hook is still running. */
+export async function playRunningHook(stage: Stage): Promise<void> {
+  const name = 'migrating';
+  const metadata = { annotations: { 'convoy.kumodo.io/test-fail': 'unready' } };
+  const job = { template: { ...JOB.template, metadata } };
+  await stage.create(
+    {
+      source: { inline: sourceOf(configMapIn({ wave: 0 }, name)) },
+      lifecycleHooks: { preSync: [{ name: 'migrate', job, timeout: A_YEAR }] },
+    },
+    { name },
+  );
+  await stage.until(({ status }) => status?.hooks?.[0]?.message?.startsWith('1 active') === true, name);
+}
+
 export const ACCOUNTS = ['own', 'a', 'b'] as const;
 
 /** A Fleet whose members run 1.0.0, and whose canary holds the gate for an hour. */

@@ -17,13 +17,22 @@ import { sized } from '../../support/size.ts';
 const cluster = useAuditedCluster();
 const convoy = useConvoy(cluster);
 
+/** A grace and a running hook end after a year, and the recording may be older. */
+function withClocksRestarted(line: string): string {
+  const isRunning = /"name":"migrating(?:-migrate-\w+)?"/.test(line);
+  const clocks = isRunning ? /(?<="(?:startedAt|startTime)":")[^"]+/g : /(?<="graceFrom":")[^"]+/g;
+  return line.replaceAll(clocks, new Date().toISOString().replace(/\.\d+/, ''));
+}
+
 // The tests of a format continue each other, as the days after an upgrade do.
-describe.each<Format>(sized({ short: [5], long: [1, 2, 3, 4] }))(
+describe.each<Format>(sized({ short: [6], long: [1, 2, 3, 4, 5] }))(
   'After an upgrade from format %i',
   (format) => {
     const namespace = namespaceOf(format);
     const releases = new Releases(cluster, () => namespace);
-    const stored = recordedLines(format, 'objects.jsonl').map((line) => JSON.parse(line) as Stored);
+    const stored = recordedLines(format, 'objects.jsonl').map(
+      (line) => JSON.parse(withClocksRestarted(line)) as Stored,
+    );
     const recorded = (kind: string) =>
       stored.map(({ object }) => object).filter((object) => object['kind'] === kind);
     const list = async (api: string, plural: string) =>
@@ -71,6 +80,10 @@ describe.each<Format>(sized({ short: [5], long: [1, 2, 3, 4] }))(
         if (metadata.name !== 'database')
           await cluster.kubectl('rollout', 'status', '-n', namespace, `deployment/${metadata.name}`);
       }
+      if (format >= 6)
+        await cluster.api.waitFor(`/api/v1/namespaces/${namespace}/pods`, ({ metadata }) =>
+          metadata.name.startsWith('migrating-'),
+        );
       before = await workloads();
       controller = await ControllerProcess.start(cluster.kubeconfigPath, ['--act-as-controller']);
       outlives.set(controller.pid, 'test');
@@ -184,6 +197,17 @@ describe.each<Format>(sized({ short: [5], long: [1, 2, 3, 4] }))(
         expect(await releases.find('persistentvolumeclaims/data')).toBeUndefined();
       });
 
+    if (format >= 6)
+      test('a claim is still in its grace, and a running hook ends in its own Job', async () => {
+        expect((await releases.get('graced')).status?.unpruned?.objects).toMatchObject([{ for: 'Grace' }]);
+        const [{ uid } = {}] = (await releases.get('migrating')).status?.hooks ?? [];
+        const pods = await list('/api/v1', 'pods');
+        const { name = '' } = pods.find((pod) => pod.metadata.name.startsWith('migrating-'))?.metadata ?? {};
+        await cluster.kubectl('annotate', '-n', namespace, `pod/${name}`, 'convoy.kumodo.io/test-fail-');
+        const { status } = await releases.ready('Applied', 'migrating');
+        expect(status?.hooks).toMatchObject([{ uid, state: 'Succeeded' }]);
+      });
+
     test('a sync that waited at a gate continues without another request', async () => {
       const healed = { metadata: { annotations: { 'convoy.kumodo.io/test-fail': null } } };
       const pods = `/api/v1/namespaces/${namespace}/pods`;
@@ -225,20 +249,14 @@ describe.each<Format>(sized({ short: [5], long: [1, 2, 3, 4] }))(
         '-n',
         namespace,
       );
-      const left = await cluster.kubectl(
-        'get',
-        'deployments,configmaps,secrets,releaseinventories',
-        '-n',
-        namespace,
-        '-o',
-        'name',
-      );
-      expect(
-        left
+      const kinds = 'deployments,configmaps,secrets,releaseinventories';
+      const left = async () =>
+        (await cluster.kubectl('get', kinds, '-n', namespace, '-o', 'name'))
           .trim()
           .split('\n')
-          .filter((name) => !name.startsWith('configmap/source')),
-      ).toEqual(['configmap/kube-root-ca.crt']);
+          .filter((name) => !name.startsWith('configmap/source'));
+      // The Secrets of a set are left to the garbage collector.
+      await expect.poll(left).toEqual(['configmap/kube-root-ca.crt']);
     });
   },
 );
