@@ -228,6 +228,13 @@ const hooksOf = (phase: (typeof HOOK_PHASES)[number]) =>
 const lifecycleHooks = object('Jobs that run before and after a sync, one at a time.', {
   preSync: hooksOf('preSync'),
   postSync: hooksOf('postSync'),
+  postSyncAfter: optional(
+    oneOf(
+      'When the postSync hooks of the spec and of the source start: after the last wave, or when all objects are healthy.',
+      ['Applied', 'Healthy'] as const,
+      { documentedDefault: 'Applied' },
+    ),
+  ),
   syncFailed: hooksOf('syncFailed'),
 });
 
@@ -237,6 +244,7 @@ const pin = object(
     renderRef: optional(digest('Digest of the render.')),
     history: optional(integer('Number of the render in status.history.')),
     reason: optional(string('Why the Release is pinned.', 1024)),
+    force: optional(boolean('If true, the render is applied at once: without a dry run, hooks or gates.')),
   },
   { rules: [exactlyOne(['renderRef', 'history'], 'set exactly one of renderRef and history')] },
 );

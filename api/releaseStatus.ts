@@ -177,8 +177,9 @@ const hook = object('One hook of the last sync.', {
 
 const hookSync = object('The sync that the hooks in status.hooks belong to.', {
   renderRef: renderRef(),
-  request: optional(requestId('The sync request that started the sync.')),
+  request: optional(requestId('The last sync request that has started or joined the sync.')),
   startedAt: time('When the sync started.'),
+  specDigest: optional(digest('Digest of the hooks in spec.lifecycleHooks when the sync started.')),
   passed: optional(
     list('Completed steps; their hooks do not run again.', oneOf('A step.', SYNC_STEPS), {
       maxItems: SYNC_STEPS.length,
@@ -202,6 +203,9 @@ const hookSync = object('The sync that the hooks in status.hooks belong to.', {
     boolean(
       'It upgrades a new namespace in which workloads are missing, so a forced sync skips a hook that has failed.',
     ),
+  ),
+  abandoned: optional(
+    boolean('If true, a forced pin or an unpin has ended this sync. A hook that still runs may finish.'),
   ),
   ended: optional(
     boolean('If true, the next sync starts as soon as the running hooks of this one are deleted.'),
@@ -252,6 +256,11 @@ const historyEntry = object('A render that was applied.', {
   signer: optional(string('With `verify`: who has signed the revision.', MAX_SIGNER)),
   unverified: optional(unverified),
   appliedAt: time('When the render was applied.'),
+  unproven: optional(
+    boolean(
+      'If true, the render has not become healthy, or has failed its probation. `rollback` does not choose it.',
+    ),
+  ),
   by: optional(actor('The user who requested the sync.')),
   command: optional(
     object('What the `apply` that made this version has said about itself.', {

@@ -2,6 +2,7 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import type { KubeObject, ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Staying } from '../../engine/plan/successors.ts';
+import type { WayBack } from '../../engine/prune/wayBack.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { TargetCluster } from '../cluster/cluster.ts';
 import type { Deletable } from '../live/liveObjects.ts';
@@ -20,6 +21,8 @@ export interface DeletionScope extends Staying {
   awaited?: ReadonlySet<string>;
   /** The grace of the parent, if that has removed the Release. */
   inheritedGraceMs?: number | undefined;
+  /** The keys of the objects that an automatic rollback may still bring back. */
+  wayBack?: (Pick<WayBack, 'until'> & { keys: ReadonlySet<string> }) | undefined;
   /** The objects of the stored renders that have applied these entries. */
   formerRendersOf?: (entries: readonly InventoryEntry[]) => Promise<KubeObject[]>;
   /** The cluster of another Release; undefined if it cannot be reached from here. */

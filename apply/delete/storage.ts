@@ -25,7 +25,7 @@ import { Nearby } from './nearby.ts';
 import { isAccount, ownRights } from './ownRights.ts';
 import type { DeletionScope } from './scope.ts';
 
-// What gets a grace (docs/reference/deletion.md, "The grace").
+// What gets a grace, or waits while a rollback may need it (docs/reference/deletion.md, "The grace").
 
 /** The storage among the objects that a prune would delete, by key. */
 export async function storageAmong(
@@ -34,16 +34,25 @@ export async function storageAmong(
   entries: readonly InventoryEntry[],
 ): Promise<Map<string, Storage>> {
   const graceMs = graceMsOf(scope.release, scope.inheritedGraceMs);
-  const own = graceMs === 0 ? [] : await withData(nearby, entries);
-  const found = new Map<string, Storage>(own.map((entry) => [keyString(entry), { graceMs }]));
+  const mayReturn = (entry: InventoryEntry): Storage['mayReturn'] =>
+    scope.wayBack?.keys.has(keyString(entry)) === true ? { until: scope.wayBack.until } : undefined;
+  const own = await withData(nearby, graceMs === 0 ? entries.filter(mayReturn) : entries);
+  const found = new Map<string, Storage>(
+    own.map((entry) => [keyString(entry), { graceMs, mayReturn: mayReturn(entry) }]),
+  );
   const addChild = async (entry: InventoryEntry): Promise<void> => {
     const child = (await readLive(scope.cluster, entry)) as Release | undefined;
+    if (child === undefined) return;
     // Another Convoy runs a Release on another cluster, so its objects are unknown.
-    const unknown = child && { graceMs: graceMsOf(child, graceMs), lines: [] };
-    const stored = child && scope.cluster.isHome ? await storedBy(scope, child, graceMs) : unknown;
-    if (stored !== undefined && stored.graceMs > 0)
+    const { isHome } = scope.cluster;
+    const stored = isHome
+      ? await storedBy(scope, child, graceMs)
+      : { graceMs: graceMsOf(child, graceMs), lines: [] };
+    const returns = mayReturn(entry);
+    if (stored.graceMs > 0 || (returns !== undefined && (!isHome || (await hasStorage(scope, stored)))))
       found.set(keyString(entry), {
         graceMs: stored.graceMs,
+        mayReturn: returns,
         needs: await needsOf(scope, stored.lines, entries),
       });
   };
@@ -68,8 +77,8 @@ async function withData(nearby: Nearby, entries: readonly InventoryEntry[]): Pro
 interface Stored {
   /** The longest grace of a Release with storage; 0 if there is none. */
   graceMs: number;
-  /** The Release, and those that would be deleted with it. */
-  lines: { release: Release; entries: readonly InventoryEntry[] }[];
+  /** The Release, and those that would be deleted with it. `entries` is undefined if they cannot be read. */
+  lines: { release: Release; entries: readonly InventoryEntry[] | undefined }[];
 }
 
 type Reach = Pick<DeletionScope, 'home' | 'targetOf' | 'signal'>;
@@ -82,7 +91,7 @@ export async function storedBy(reach: Reach, top: Release, inheritedMs = 0): Pro
   for (const { release, graceMs } of due.values()) {
     if (release.metadata.deletionTimestamp !== undefined || keepsObjects(release)) continue;
     const entries = await entriesOf(reach, release);
-    stored.lines.push({ release, entries: entries ?? [] });
+    stored.lines.push({ release, entries });
     if (graceMs > stored.graceMs && (await mayHaveStorage(reach, release, entries))) stored.graceMs = graceMs;
     for (const child of await childrenOf(reach, release, entries ?? []))
       due.getOrInsertComputed(storeKey(child), () => ({
@@ -91,6 +100,11 @@ export async function storedBy(reach: Reach, top: Release, inheritedMs = 0): Pro
       }));
   }
   return stored;
+}
+
+async function hasStorage(reach: Reach, { lines }: Stored): Promise<boolean> {
+  for (const { release, entries } of lines) if (await mayHaveStorage(reach, release, entries)) return true;
+  return false;
 }
 
 /** Whether its deletion would delete storage. What cannot be read may be storage. */
@@ -161,7 +175,7 @@ async function needsOf(
   entries: readonly InventoryEntry[],
 ): Promise<Set<string>> {
   const needs: ObjectKey[] = [];
-  for (const { release, entries: own } of lines) {
+  for (const { release, entries: own = [] } of lines) {
     const actsAs = serviceAccountUser(release);
     const spec = JSON.stringify(release.spec);
     const isNeeded = (entry: InventoryEntry): boolean =>

@@ -1,10 +1,11 @@
 import pMap from 'p-map';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import { keyString, type ObjectKey } from '../../api/object.ts';
+import { keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
-import { keysOfHooks, objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
+import { keysOfHooks, objectsOfPlan } from '../../engine/plan/plan.ts';
 import { NO_SURROUNDINGS } from '../../engine/prune/snapshot.ts';
 import { decideLeaving, type Verdict } from '../../engine/prune/verdict.ts';
 import { ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';
@@ -13,7 +14,9 @@ import { CONCURRENCY, partition } from '../cluster/cluster.ts';
 import { decideDeletions } from '../delete/decide.ts';
 import type { DeletionDecision, DeletionScope } from '../delete/scope.ts';
 import { listingParents, readSurroundings } from '../delete/surroundings.ts';
+import { readWayBack } from '../delete/wayBack.ts';
 import { entryKey } from '../stored/inventory.ts';
+import { listChunks, readRender } from '../stored/renderSecrets.ts';
 import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
 
 /** Finds out what a sync does with the objects that the inventory lists and the render no longer has, in the order of the sync. */
@@ -42,8 +45,9 @@ async function preview(
     inventory,
     signal,
     plan,
+    render,
     isGoingBack = false,
-  }: RemovalScope & { plan?: Plan; signal: AbortSignal; isGoingBack?: boolean },
+  }: RemovalScope & Partial<Pick<PreviewScope, 'plan' | 'render' | 'isGoingBack'>> & { signal: AbortSignal },
   staying: readonly ObjectKey[],
   isPruned: boolean,
 ): Promise<ObjectPreview[]> {
@@ -75,7 +79,9 @@ async function preview(
     signal,
   };
 
-  const verdicts = isPruned ? await verdictsOn(deletion, redundant) : new Map<string, Verdict>();
+  const verdicts = isPruned
+    ? await verdictsOn(deletion, redundant, render?.renderRef)
+    : new Map<string, Verdict>();
   const stages = planDeletion(redundant, staying).flatMap((wave) => wave.stages);
   const previews: ObjectPreview[] = [];
   for (const { entries } of stages) {
@@ -91,10 +97,14 @@ async function preview(
   return [...previews, ...inUse.map((entry) => leave(entry, 'objects of this Release that stay are in it'))];
 }
 
-/** Only the controller can ask other Releases, so this goes by the answers that it has recorded. */
+/**
+ * Only the controller can ask other Releases, so this goes by the answers that it has recorded.
+ * @param renderRef undefined if the Release is deleted
+ */
 async function verdictsOn(
   scope: DeletionScope,
   listed: readonly InventoryEntry[],
+  renderRef: string | undefined,
 ): Promise<ReadonlyMap<string, Verdict>> {
   const { release, manifests, goingBack } = scope;
   const now = new Date();
@@ -102,8 +112,14 @@ async function verdictsOn(
   const entries = listed.map((entry): InventoryEntry => ({ leaving, ...entry }));
   const isAnswered = (entry: InventoryEntry): boolean =>
     !['Answer', 'Handover'].includes(entry.leaving?.wait?.for ?? '');
+  const wayBack =
+    renderRef === undefined
+      ? undefined
+      : await readWayBack({ release, renderRef }, entries, (target) => keysIn(scope, target));
   // The preview of an object that may not be read says so.
-  const around = await readSurroundings(scope, entries, () => true).catch(unless(isForbidden));
+  const around = await readSurroundings({ ...scope, wayBack }, entries, () => true).catch(
+    unless(isForbidden),
+  );
   return decideLeaving(entries, {
     // The ServiceAccount of the Release may see more than the user.
     ...{ ...(around ?? NO_SURROUNDINGS), unseen: new Set(), release, manifests },
@@ -111,6 +127,18 @@ async function verdictsOn(
     asked: new Set(entries.filter(isAnswered).map(keyString)),
     ...{ isDeletedByUser: release.metadata.deletionTimestamp !== undefined, limitMs: 0, now: now.getTime() },
   }).verdicts;
+}
+
+/** The objects of a stored render. If the user cannot read it, those that the inventory has from it. */
+async function keysIn({ home, release, listed }: DeletionScope, renderRef: string): Promise<ObjectKey[]> {
+  try {
+    const chunks = await listChunks(home, release);
+    const { text } = await readRender(home, release, { renderRef, chunks }, unpackRender);
+    return (JSON.parse(text) as KubeObject[]).map(keyOf);
+  } catch (error) {
+    if (!isForbidden(error) && !(error instanceof RenderUnreadable)) throw error;
+    return listed.filter((entry) => entry.renderRef === renderRef);
+  }
 }
 
 function withVerdict(decision: DeletionDecision | Unread, verdicts: ReadonlyMap<string, Verdict>): Decided {

@@ -21,7 +21,7 @@ const ACTIONS: Readonly<Record<Verb, Action>> = {
     askedText(await requestSync(session, name, { force })),
   'release pin': async (session, wish) => {
     const request = { to: { number: required(wish, 'to') }, reason: required(wish, 'reason') };
-    return textOf(pinnedLines(await pinRelease(session, wish.name, request)));
+    return textOf(pinnedLines(await pinRelease(session, wish.name, { ...request, force: wish.force })));
   },
   'release unpin': async (session, { name }) => textOf(unpinnedLines(await unpinRelease(session, name))),
   'release suspend': async (session, { name, reason }) =>

@@ -3,6 +3,7 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
 import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollout/versions.ts';
 import { afterResume, afterSync, afterUnpin } from '../../engine/summary/afterChange.ts';
+import { isPinHeldUp } from '../state/heldPin.ts';
 import type { Offer } from './protocol.ts';
 import { standingNow } from './rows.ts';
 import type { Wish } from './wish.ts';
@@ -83,17 +84,31 @@ function draftsFor(release: Release): Draft[] {
     next: afterUnpin(release),
     preview: {},
   };
-  if (release.spec.pin !== undefined) return [unpin, sync, ...again, SUSPEND];
+  if (release.spec.pin !== undefined) return [...forcedPin(release), unpin, sync, ...again, SUSPEND];
   const { number } = versionBefore(release) ?? {};
   if (number === undefined) return [sync, ...again, SUSPEND];
   const back: Draft = {
     wish: { verb: 'release pin', to: number },
     label: `${state === 'RolledBack' ? 'Stay at' : 'Go back to'} #${number}`,
     next: `It then stays at #${number}, whatever its source says, until you unpin it.`,
-    asks: ['reason'],
+    asks: ['reason', 'force'],
     preview: { to: String(number) },
   };
   return [back, sync, ...again, SUSPEND];
+}
+
+function forcedPin(release: Release): Draft[] {
+  const number = pinnedNumber(release);
+  if (number === undefined || !isPinHeldUp(release)) return [];
+  return [
+    {
+      wish: { verb: 'release pin', to: number, force: true },
+      label: `Force #${number}`,
+      next: `#${number} is applied at once, without a dry run, hooks or gates. It stays until you unpin it.`,
+      asks: ['reason'],
+      preview: { to: String(number) },
+    },
+  ];
 }
 
 /** The version to go back to: the last healthy one, or if that is the current one, the last good one before it. */

@@ -208,7 +208,7 @@ export interface Offer {
   label: string;
   /** What happens next. */
   next: string;
-  asks?: ('reason' | 'optionalReason' | 'version' | 'skipCanary')[];
+  asks?: ('reason' | 'optionalReason' | 'version' | 'skipCanary' | 'force')[];
   /** The version that must be typed to skip the canary. */
   typed?: string;
   /** The action changes objects: which ones, says a diff with this version. */

@@ -2,6 +2,7 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { endedAs } from '../../api/syncResult.ts';
+import { isWaitOutdated } from '../../engine/prune/wayBack.ts';
 import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
@@ -36,7 +37,8 @@ export function failureIn(release: Release): string | undefined {
  */
 export function afterRollback(release: Release, rolledBackMs: number): SyncState {
   const { spec, status = {} } = release;
-  if (status.hooks?.some(({ state }) => state === 'Running') === true && !isRefused(release)) return RUNNING;
+  const awaitsHooks = spec.pin?.force !== true && !isRefused(release);
+  if (awaitsHooks && status.hooks?.some(({ state }) => state === 'Running') === true) return RUNNING;
   const { status: ready, reason, message } = readinessOf(release);
   const { state, message: why = '' } = (spec.pin === undefined ? status.rollout : undefined) ?? {};
   if (state === 'RolledBack') {
@@ -46,7 +48,8 @@ export function afterRollback(release: Release, rolledBackMs: number): SyncState
       ? failed(endedAs('RolledBack', `${why}\nthat version is not healthy either`))
       : RUNNING;
   }
-  if (ready === 'True' && (state ?? 'Succeeded') === 'Succeeded') return { phase: 'done' };
+  if (ready === 'True' && (state ?? 'Succeeded') === 'Succeeded')
+    return isWaitOutdated(release) ? RUNNING : { phase: 'done' };
   if ((failureIn(release) === undefined && state !== 'Failed') || isRollbackAhead(release)) return RUNNING;
   return failed(
     reasonOf(release) === 'RolloutFailed' ? endedAs('RolloutFailed', why) : `${reason}: ${message}`,

@@ -45,7 +45,7 @@ export async function withDeleteHooks(
   redaction.hide(await services.renders.hidden(release, rendersToKeep(release, status)));
   const hooks = hooksOf(release, planOf(rendered.objects)).filter(({ phase }) => isDeletePhase(phase));
   if (hooks.length === 0) return await deleteObjects();
-  const runner = new HookRunner(run, hooks, revision);
+  const runner = new HookRunner(run, hooks, { renderRef, revision });
   const fresh = beginSync(hooks, { renderRef, request: requestOf(release) }, runner.now);
   runner.record = hasDeleteHooks(release) ? continued(runner.record, fresh) : fresh;
   await runner.observe();
@@ -82,7 +82,7 @@ async function runPhase(
   await runner.store();
   if (due.next === 'passed') return undefined;
   if (due.next !== 'failed') {
-    const { message, dueAt } = runner.waitFor(due.status, due.hook);
+    const { message, dueAt } = runner.waitFor(due.status);
     return { message, resume: 'event', dueAt };
   }
   const { name, namespace = '' } = release.metadata;

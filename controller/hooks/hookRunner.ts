@@ -14,6 +14,7 @@ import {
   type HookRecord,
   type NextHook,
 } from '../../engine/hooks/sync.ts';
+import type { RenderId } from '../../engine/status/progress.ts';
 import { withHooks } from '../../engine/status/statusOf.ts';
 import { JOBS } from '../../kube/resource.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
@@ -32,13 +33,13 @@ export class HookRunner {
   record: HookRecord;
   readonly hooks: readonly Hook[];
   readonly #run: ReleaseRun;
-  readonly #revision: string;
+  readonly #render: RenderId;
 
-  /** @param revision of the source */
-  constructor(run: ReleaseRun, hooks: readonly Hook[], revision: string) {
+  /** @param render the one that `hooks` are of */
+  constructor(run: ReleaseRun, hooks: readonly Hook[], render: RenderId) {
     const { status = {} } = run.stored.release;
     this.#run = run;
-    this.#revision = revision;
+    this.#render = render;
     this.hooks = hooks;
     this.record = { sync: status.hookSync, hooks: status.hooks ?? [] };
   }
@@ -85,7 +86,7 @@ export class HookRunner {
   /** Like `advance`; a hook that is held back waits for health. @throws Halt `WaitingForHook` while one runs */
   async run(...args: Parameters<HookRunner['advance']>): Promise<NextHook> {
     const due = await this.advance(...args);
-    if (due.next === 'wait') throw this.waitFor(due.status, due.hook);
+    if (due.next === 'wait') throw this.waitFor(due.status);
     if (due.next === 'start') this.record = withHook(this.record, { ...due.status, message: UNTIL_HEALTHY });
     return due;
   }
@@ -104,8 +105,9 @@ export class HookRunner {
     await this.#check(running);
   }
 
-  /** Ends the reconcile until a running hook changes or times out. */
-  waitFor(status: HookStatus, hook: Hook | undefined): Halt {
+  /** Ends the reconcile until a running hook changes or times out, or until `latestAt`. */
+  waitFor(status: HookStatus, latestAt = Infinity): Halt {
+    const hook = this.#hookOf(status);
     const startedAt = Date.parse(status.startedAt ?? this.now);
     // If the hook of a chart is gone from the render, its object has the timeout, as soon as the watch has seen it.
     const live = this.#run.services.hookJobs.lastSeen(status.uid ?? '');
@@ -114,7 +116,11 @@ export class HookRunner {
     const dueAt =
       hook === undefined ? (usualAt > Date.parse(this.now) ? usualAt : Infinity) : startedAt + hook.timeoutMs;
     const how = status.message === undefined ? '' : `: ${status.message}`;
-    return this.wait(`${textOf(status)} runs (${objectOf(status)})${how}`, [status], dueAt);
+    return this.wait(
+      `${textOf(status)} runs (${objectOf(status)})${how}`,
+      [status],
+      Math.min(dueAt, latestAt),
+    );
   }
 
   wait(message: string, awaited: readonly HookStatus[], dueAt: number): Halt {
@@ -137,14 +143,21 @@ export class HookRunner {
     await stored.write(withHooks(stored.release.status ?? {}, this.record));
   }
 
+  /** Another render may have a lifecycle hook of the same name. That must neither create the Job of this one, nor shorten its timeout. */
+  #hookOf(status: HookStatus): Hook | undefined {
+    const isOfOtherRender = this.record.sync?.renderRef !== this.#render.renderRef;
+    if (isOfOtherRender && status.object === undefined && status.phase !== 'syncFailed') return undefined;
+    return this.hooks.find((candidate) => isSameHook(candidate, status));
+  }
+
   /** Checks a hook. Its result is stored before its Job may be deleted. */
   async #check(status: HookStatus): Promise<void> {
     const { sync } = this.record;
     if (sync === undefined) return;
-    const hook = this.hooks.find((candidate) => isSameHook(candidate, status));
+    const hook = this.#hookOf(status);
     const asked = sync.request === undefined ? 'NewRender' : 'SyncRequest';
     const reason = status.phase === 'syncFailed' ? (sync.failure?.reason ?? '') : asked;
-    const occasion: HookOccasion = { renderRef: sync.renderRef, revision: this.#revision, reason };
+    const occasion: HookOccasion = { renderRef: sync.renderRef, revision: this.#render.revision, reason };
     const seen = await lookAtHook(status, { run: this.#run, hook, sync, occasion });
     this.record = withHook(this.record, seen);
     if (seen.state === 'Running') return;

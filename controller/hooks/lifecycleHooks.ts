@@ -1,7 +1,8 @@
-import { storeKey } from '../../api/object.ts';
+import { ALL_PHASES } from '../../api/annotations.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { type Hook, hooksOf, isDeletePhase, isRollbackPhase, isSameHook } from '../../engine/hooks/hook.ts';
 import { hookProblems } from '../../engine/hooks/problems.ts';
+import { abandoned, joined, mayFinish, specDigestOf } from '../../engine/hooks/running.ts';
 import {
   beginFailure,
   beginSync,
@@ -11,10 +12,10 @@ import {
   isNewSync,
   nextHook,
   pass,
+  skipFailureHooks,
   skipRemoved,
   uncheckedIn,
   waveFixed,
-  withHook,
   type HookRecord,
   type WantedSync,
 } from '../../engine/hooks/sync.ts';
@@ -23,8 +24,9 @@ import { lacksPostInstall, passedFor } from '../../engine/status/chartStatus.ts'
 import { isTargetEmpty } from '../../engine/status/installation.ts';
 import { Halt, renderFailed } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
+import { awaitEnd, hooksAtWork, leaveBehind, removeJobs } from './earlierSync.ts';
 import { endHooks } from './hookJob.ts';
-import { failureText, HookRunner, objectOf, textOf } from './hookRunner.ts';
+import { failureText, HookRunner, textOf } from './hookRunner.ts';
 import { type PostSyncVerdict, rollsBack } from '../../engine/rollout/rollout.ts';
 import { helmPhasesOf, runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 import { hookKey } from '../../engine/hooks/chartHook.ts';
@@ -39,13 +41,16 @@ const STAGES = { preSync: 'PreSync', postSync: 'PostSync' } as const satisfies R
  * The lifecycle hooks of a Release in one reconcile (docs/reference/hooks.md, "Once for each sync"). Nothing blocks here: while a hook runs, the
  * reconcile ends with a Halt, and the Job of the hook triggers the next one.
  *
- * hookRunner.ts runs a hook, and engine/hooks/sync.ts decides. The phases stay in one class, because they all change one record.
+ * hookRunner.ts runs a hook, earlierSync.ts ends those of the sync before, and engine/hooks/sync.ts decides. The phases stay in one
+ * class, because they all change one record.
  */
 export class LifecycleHooks {
   readonly #run: ReleaseRun;
   readonly #current: CurrentRender;
   readonly #runner: HookRunner;
   readonly #wanted: WantedSync;
+  /** A forced pin has no sync of its own. As in a rollback, the record stays that of the sync before. */
+  readonly #isForcedPin: boolean;
   #requeueAt = Infinity;
   #hasBegun = false;
 
@@ -56,9 +61,12 @@ export class LifecycleHooks {
     this.#run = run;
     this.#current = current;
     const hooks = hooksOf(release, current.plan).filter(({ phase }) => !isDeletePhase(phase));
-    this.#runner = new HookRunner(run, hooks, current.revision);
+    const { renderRef } = current.rendered;
+    this.#runner = new HookRunner(run, hooks, { renderRef, revision: current.revision });
+    this.#isForcedPin = release.spec.pin?.force === true;
     this.#wanted = {
-      renderRef: current.rendered.renderRef,
+      renderRef,
+      specDigest: specDigestOf(release.spec),
       request,
       lastSuccessful: status.lastSuccessful?.renderRef,
       isUnpinned: isUnpinned(release),
@@ -70,7 +78,7 @@ export class LifecycleHooks {
     return this.#runner.record;
   }
 
-  /** When to check syncFailed hooks, milliseconds since the epoch; Infinity if watches report their changes. */
+  /** When to check the hooks that no step waits for, milliseconds since the epoch; Infinity if watches report their changes. */
   get requeueAt(): number {
     return this.#requeueAt;
   }
@@ -82,6 +90,7 @@ export class LifecycleHooks {
     const { postSync, rollback } = spec.failurePolicy ?? {};
     const isLikeHelm = postSync === undefined && rollsBack(rollback);
     if (
+      this.#isForcedPin ||
       (postSync !== 'FailRollout' && !isLikeHelm) ||
       status?.lastHealthy?.renderRef === this.#wanted.renderRef
     )
@@ -108,7 +117,9 @@ export class LifecycleHooks {
     // The hooks of a rollback are created from the render that it applies.
     const isPinned = this.#run.release.spec.pin !== undefined;
     await this.#forgetDeletion();
-    await this.#runner.observe(({ phase, uid }) => isPinned || uid !== undefined || !isRollbackPhase(phase));
+    await this.#runner.observe(
+      ({ phase, uid }) => uid !== undefined || (!this.#isForcedPin && (isPinned || !isRollbackPhase(phase))),
+    );
   }
 
   /** A `delete --local` that was interrupted is over once the Release is applied again. The next one runs all its hooks. */
@@ -122,40 +133,52 @@ export class LifecycleHooks {
 
   /** Starts the record of a new sync, or continues that of the last one. @throws Halt `WaitingForHook`, `RenderFailed` */
   async begin({ isForced = false } = {}): Promise<void> {
+    if (this.#isForcedPin) {
+      await this.#leaveForPin();
+      return;
+    }
     const problems = hookProblems(this.#run.release, this.#current.plan);
     if (problems.length > 0) throw renderFailed(problems.join('\n'));
-    const { sync, hooks } = this.#runner.record;
-    if (!isNewSync(sync, this.#wanted)) {
+    if (isNewSync(this.record.sync, this.#wanted)) await this.#joinOrAwait(isForced);
+    if (!isNewSync(this.record.sync, this.#wanted)) {
       this.#runner.record = skipRemoved(this.#runner.record, this.#runner.hooks);
       return;
     }
-    const running = hooks.find(isRunningChartHook);
-    if (running !== undefined && sync?.ended !== true) throw this.#awaitEnd(running);
-    const { services, release, stored } = this.#run;
+    const { services, stored } = this.#run;
     if (lacksPostInstall(stored.release.status, this.#current.rendered.chart))
       throw this.#runner.wait(
         'a post-install hook has failed, and runs again with this upgrade',
         [],
         services.now().getTime(),
       );
-    const why = `replaced by another sync (render ${this.#wanted.renderRef})`;
-    const left = await endHooks(services, release, hooks, why);
-    if (left.length > 0 && sync !== undefined) {
-      this.#runner.record = { sync: { ...sync, ended: true }, hooks };
-      const names = left
-        .map((status) => `${status.phase} hook ${status.name} (${objectOf(status)})`)
-        .join(', ');
-      throw this.#runner.wait(
-        `waiting until the previous sync has stopped: ${names} is terminating`,
-        left,
-        Infinity,
-      );
-    }
+    await removeJobs(this.#run, this.#runner, `replaced by another sync (render ${this.#wanted.renderRef})`);
     this.#hasBegun = true;
     const unchecked = uncheckedIn(this.record, this.#wanted.lastSuccessful) ?? this.#uncheckedFallback;
     const wanted = this.#runner.hooks.filter((hook) => this.#isWanted(hook));
     const begun = beginSync(wanted, { ...this.#wanted, unchecked }, this.#runner.now);
     this.#runner.record = despiteMissingWorkloads(begun, this.record, isForced);
+  }
+
+  /** @throws Halt while a hook of the recorded sync may finish, unless the request joins that sync */
+  async #joinOrAwait(isForced: boolean): Promise<void> {
+    const atWork = await hooksAtWork(this.#run, this.#runner);
+    const shared = isForced ? undefined : joined(this.record, this.#wanted, atWork);
+    if (shared !== undefined) {
+      this.#runner.record = shared;
+      return;
+    }
+    const successor = isForced ? 'Force' : this.#current.purpose === 'Pin' ? 'GoingBack' : 'Change';
+    const spared = atWork.find((hook) => mayFinish(hook, successor));
+    if (spared === undefined) return;
+    // Only the first reconcile after an unpin knows of it.
+    if (this.#wanted.isUnpinned) this.#runner.record = abandoned(this.record);
+    throw awaitEnd(this.#run, this.#runner, spared);
+  }
+
+  async #leaveForPin(): Promise<void> {
+    if (this.record.hooks.some(({ state }) => state === 'Pending' || state === 'Running'))
+      this.#runner.record = abandoned(this.record);
+    this.#requeueAt = await leaveBehind(this.#run, this.#runner, ALL_PHASES, 'a forced pin runs no hooks');
   }
 
   /** Whether the sync has hooks before or after its apply, and none of them has started. */
@@ -199,6 +222,7 @@ export class LifecycleHooks {
 
   /** Whether a Job or Pod of a chart may still change the cluster before the apply. */
   get mayPrepare(): boolean {
+    if (this.#isForcedPin) return false;
     return this.record.hooks.some(
       (one) =>
         (one.phase === 'preSync' || one.phase === 'preRollback') &&
@@ -218,28 +242,32 @@ export class LifecycleHooks {
 
   /** Runs the hooks before the apply. @throws Halt `WaitingForHook`, `HookFailed` */
   async preSync(): Promise<void> {
+    if (this.#isForcedPin) return;
     await this.#runPhase('preSync');
     await runRollbackPhase(this.#runner, 'preRollback');
   }
 
   /**
-   * Runs the hooks after everything is applied and pruned. Those of a chart begin when the objects are healthy.
-   * @returns false if they wait for that
+   * Runs the hooks after everything is applied and pruned. They may have to wait until the objects are healthy.
+   * @param objects `isLate`: the rollout has missed its deadline
+   * @returns false if they wait for health
    * @throws Halt `WaitingForHook`, `HookFailed`
    */
-  async postSync(objects: { isHealthy: boolean }): Promise<boolean> {
-    const isHealthy = this.#mayFollow(objects);
+  async postSync(objects: { isHealthy: boolean; isLate: boolean }): Promise<boolean> {
+    if (this.#isForcedPin) return true;
     if (this.record.hooks.length > 0) this.#runner.record = waveFixed(pass(this.record, 'apply'));
     else if (objects.isHealthy || this.#uncheckedFallback === undefined)
       this.#runner.record = { sync: undefined, hooks: [] };
     const hasBegun = this.record.hooks.some(
-      ({ phase, state, object }) => phase === 'postSync' && object !== undefined && state !== 'Pending',
+      ({ phase, state, object }) =>
+        phase === 'postSync' && state !== 'Pending' && this.#needsHealth({ isOfChart: object !== undefined }),
     );
-    if (!(await this.#runPhase('postSync', ({ chart }) => chart === undefined || isHealthy || hasBegun)))
-      return false;
-    if (!(await runRollbackPhase(this.#runner, 'postRollback', isHealthy))) return false;
+    const mayStart = ({ chart }: Hook): boolean =>
+      objects.isHealthy || hasBegun || !this.#needsHealth({ isOfChart: chart !== undefined });
+    if (!(await this.#runPhase('postSync', mayStart))) return false;
+    if (!(await runRollbackPhase(this.#runner, 'postRollback', this.#mayFollow(objects)))) return false;
     if (isFailing(this.record)) return true;
-    this.#runner.skip(['syncFailed'], 'the sync did not fail');
+    this.#runner.record = skipFailureHooks(this.record, objects.isLate ? 'late' : 'passed');
     if (objects.isHealthy)
       for (const phase of ['postSync', 'preSync'] as const) await this.#runner.deleteSpent(phase);
     return true;
@@ -255,12 +283,13 @@ export class LifecycleHooks {
     if (isNewSync(record.sync, this.#wanted) || !hasPassed(record, 'apply')) return 'pending';
     const due = nextHook(record, hooks, 'postSync');
     if (due.next === 'failed') return this.#failureOf('postSync', due.status);
-    if (due.next === 'wait') return this.#runner.waitFor(due.status, due.hook);
+    if (due.next === 'wait') return this.#runner.waitFor(due.status);
     return due.next === 'start' ? 'pending' : undefined;
   }
 
   /** The sync stopped: starts the syncFailed hooks if this is a failure that they are for. */
   async failed({ reason }: Pick<Halt, 'reason'>): Promise<void> {
+    if (this.#isForcedPin) return;
     if (reason === 'WaitingForWaveHealth') this.#runner.record = waveFixed(this.#runner.record);
     this.#runner.record = beginFailure(this.#runner.record, reason, this.#runner.now);
     await this.continueFailed();
@@ -275,31 +304,19 @@ export class LifecycleHooks {
         continue;
       }
       if (due.next === 'wait')
-        this.#requeueAt = Math.min(
-          this.#requeueAt,
-          this.#runner.waitFor(due.status, due.hook).dueAt ?? Infinity,
-        );
+        this.#requeueAt = Math.min(this.#requeueAt, this.#runner.waitFor(due.status).dueAt ?? Infinity);
       if (due.next === 'failed') this.#runner.skip(['syncFailed'], `${textOf(due.status)} failed`);
       return;
     }
   }
 
-  /** Another render is applied instead of this one. As with Helm, a hook of a chart runs on. */
+  /** Another render is applied instead of this one. */
   async rolledBack(): Promise<void> {
     const why = 'the render was rolled back';
-    this.#runner.skip(['preSync', 'postSync'], why);
-    const running = this.#runner.record.hooks.filter(
-      ({ phase, state }) => phase !== 'syncFailed' && state === 'Running',
-    );
-    for (const status of running) {
-      if (isRunningChartHook(status))
-        this.#requeueAt = Math.min(this.#requeueAt, this.#awaitEnd(status).dueAt ?? Infinity);
-      else if (!isRollbackPhase(status.phase)) await this.#stop(status, why);
-    }
-    for (const phase of ['preSync', 'postSync'] as const)
-      await this.#besideRollback(`deleting the ${phase} hooks`, () => this.#runner.deleteSpent(phase));
+    const dueAt = await leaveBehind(this.#run, this.#runner, ['preSync', 'postSync'], why);
+    this.#requeueAt = Math.min(this.#requeueAt, dueAt);
     await this.continueFailed();
-    if (!isFailing(this.#runner.record)) this.#runner.skip(['syncFailed'], `${why}, without hooks`);
+    if (!isFailing(this.record)) this.#runner.record = skipFailureHooks(this.record, 'rolledBack');
   }
 
   /**
@@ -307,13 +324,13 @@ export class LifecycleHooks {
    * @throws Halt `WaitingForHook`, `HookFailed`
    */
   async rollBackTo(
-    { plan, revision }: CurrentRender,
+    { plan, rendered, revision }: CurrentRender,
     phase: 'preRollback' | 'postRollback',
     objects = { isHealthy: true },
   ): Promise<void> {
     const { release } = this.#run;
     const hooks = hooksOf(release, plan).filter((hook) => isRollbackPhase(hook.phase));
-    const runner = new HookRunner(this.#run, hooks, revision);
+    const runner = new HookRunner(this.#run, hooks, { renderRef: rendered.renderRef, revision });
     const isOver = release.status?.rollout?.state === 'RolledBack';
     runner.record = isOver ? this.record : withRollbackHooks(this.record, runner, this.#wanted.renderRef);
     try {
@@ -325,36 +342,15 @@ export class LifecycleHooks {
   }
 
   #mayFollow({ isHealthy }: { isHealthy: boolean }): boolean {
-    return isHealthy || this.#run.release.spec.content?.helm?.postHooksAfter === 'Applied';
+    return isHealthy || !this.#needsHealth({ isOfChart: true });
   }
 
-  #awaitEnd(status: HookStatus): Halt {
-    const hook = this.#runner.hooks.find((one) => isSameHook(one, status));
-    const { kind, namespace, name } = hookKey(status);
-    const halt = this.#runner.waitFor(status, hook);
-    const remedy = `to stop it: kubectl -n ${namespace} delete ${kind.toLowerCase()} ${name}`;
-    halt.reword((text) => `waiting until a hook of the previous sync has ended: ${text} – ${remedy}`);
-    return halt;
-  }
-
-  async #stop(status: HookStatus, why: string): Promise<void> {
-    const { services, release } = this.#run;
-    await this.#besideRollback(`stopping the ${textOf(status)}`, async () => {
-      await endHooks(services, release, [status], why);
-      const skipped = { ...status, state: 'Skipped', completedAt: this.#runner.now, message: why } as const;
-      this.#runner.record = withHook(this.#runner.record, skipped);
-    });
-  }
-
-  /** An error must not block the rollback, so the step is then taken by a later reconcile. */
-  async #besideRollback(what: string, step: () => Promise<void>): Promise<void> {
-    const { services, release, signal } = this.#run;
-    try {
-      await step();
-    } catch (error) {
-      signal.throwIfAborted();
-      services.log.warn({ release: storeKey(release), err: error }, `${what} failed`);
-    }
+  /** Whether a hook after the apply waits until all objects are healthy. */
+  #needsHealth({ isOfChart }: { isOfChart: boolean }): boolean {
+    const { lifecycleHooks, content } = this.#run.release.spec;
+    return isOfChart
+      ? content?.helm?.postHooksAfter !== 'Applied'
+      : lifecycleHooks?.postSyncAfter === 'Healthy';
   }
 
   /** @returns false if a hook is held back. @throws Halt `WaitingForHook`, `HookFailed` */
@@ -396,8 +392,4 @@ export class LifecycleHooks {
       `a failed hook is not retried automatically${phase === 'preSync' ? this.#wayAround : ''}`;
     return new Halt(message, { reason: 'HookFailed', stage: STAGES[phase], resume: 'change' });
   }
-}
-
-function isRunningChartHook({ state, object, uid }: HookStatus): boolean {
-  return state === 'Running' && object !== undefined && uid !== undefined;
 }

@@ -39,6 +39,7 @@ function reviewFields(release: Release, at: InlineOptions, warnings: readonly st
       ...localRuleWarnings(spec),
       ...waitWarnings(spec, inline.plan),
       ...rollbackWarnings(spec),
+      ...postSyncWarnings(spec),
       ...contentWarnings(spec),
       ...inline.warnings,
     ],
@@ -52,6 +53,19 @@ function rollbackWarnings({ failurePolicy, syncPolicy }: ReleaseSpec): string[] 
   return [
     `spec.failurePolicy.rollback: after a rollback (${rollback}), objects that exist only in the failed render remain on the cluster: ` +
       'set spec.syncPolicy.prune.orphaned: true to delete them',
+  ];
+}
+
+function postSyncWarnings(spec: ReleaseSpec): string[] {
+  const { postSync = [], postSyncAfter } = spec.lifecycleHooks ?? {};
+  if (postSyncAfter === 'Healthy' && spec.healthAssessment === undefined)
+    return ['spec.lifecycleHooks.postSyncAfter has no effect: set spec.healthAssessment'];
+  // The hooks of a chart wait for health anyway.
+  const mayHaveOwn = postSync.length > 0 || contentTypeOf(spec) !== 'helm';
+  if (spec.failurePolicy?.postSync !== 'FailRollout' || postSyncAfter !== undefined || !mayHaveOwn) return [];
+  return [
+    'spec.failurePolicy.postSync: lifecycle hooks start before the new pods are ready, so they may test the previous version: ' +
+      'set spec.lifecycleHooks.postSyncAfter: Healthy, or Applied to accept this',
   ];
 }
 

@@ -2,7 +2,8 @@ import { hash } from 'node:crypto';
 import type { KubeObject } from '../../api/object.ts';
 import { listAt, podSpecPath } from '../objects/podSpec.ts';
 import { textAt } from '../objects/pointer.ts';
-import { fieldPaths, type FieldSet, union } from './fieldSet.ts';
+import { omit } from '../objects/value.ts';
+import { fieldPaths, type FieldSet, isLeaf, union } from './fieldSet.ts';
 
 /** An entry of an object's managedFields. */
 export interface ManagedFields {
@@ -28,8 +29,42 @@ export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
 export function appliedMark(object: KubeObject, manager: string): string {
   const own = appliedBy(object, manager);
   if (own === undefined) return '';
-  const text = JSON.stringify([own.time, own.fieldsV1, orderIn(object, own.fieldsV1 ?? {})]);
+  const fields = withoutOpenMaps(object, own.fieldsV1 ?? {});
+  const text = JSON.stringify([own.time, fields, orderIn(object, fields)]);
   return hash('sha256', text, 'base64').slice(0, 24);
+}
+
+const OPEN_IN_METADATA = ['annotations', 'labels', 'finalizers'];
+const OPEN_IN_KIND: Readonly<Record<string, readonly string[]>> = {
+  ConfigMap: ['data', 'binaryData'],
+  Secret: ['data', 'stringData'],
+};
+
+/**
+ * The API server does not store an empty map such as `annotations: {}`. So whoever adds the first key takes the map from the manager
+ * that has applied it, although no applied value has changed.
+ */
+function withoutOpenMaps(object: KubeObject, own: FieldSet): FieldSet {
+  const template = podSpecPath(object).slice(0, -1);
+  const paths = [
+    ...OPEN_IN_METADATA.flatMap((field) => [
+      ['metadata', field],
+      [...template, 'metadata', field],
+    ]),
+    ...(object.apiVersion === 'v1' ? (OPEN_IN_KIND[object.kind] ?? []) : []).map((field) => [field]),
+  ];
+  return paths.reduce((set, path) => withoutLeaf(set, path) ?? {}, own);
+}
+
+/** @returns undefined if nothing is left */
+function withoutLeaf(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | undefined {
+  if (field === undefined) return isLeaf(set) ? undefined : set;
+  const element = `f:${field}`;
+  const below = set[element];
+  const left = below && withoutLeaf(below, rest);
+  if (left === below) return set;
+  const changed = left === undefined ? omit(set, element) : { ...set, [element]: left };
+  return isLeaf(changed) ? undefined : changed;
 }
 
 /** The names of the own containers and their variables. Their order has a meaning, but no owner. */

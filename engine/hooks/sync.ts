@@ -20,6 +20,8 @@ export interface WantedSync {
   lastSuccessful: string | undefined;
   /** Whether a pin was removed, which counts as a new render even if the render is the same. */
   isUnpinned: boolean;
+  /** See specDigestOf. */
+  specDigest?: string | undefined;
 }
 
 /** The steps of a sync before or after which hooks run. */
@@ -33,7 +35,7 @@ export function isNewSync(recorded: HookSync | undefined, wanted: WantedSync): b
   const { renderRef, request, lastSuccessful, isUnpinned } = wanted;
   if (isUnpinned) return true;
   if (recorded === undefined) return renderRef !== lastSuccessful || request !== undefined;
-  if (recorded.ended === true || recorded.renderRef !== renderRef) return true;
+  if (recorded.ended === true || recorded.abandoned === true || recorded.renderRef !== renderRef) return true;
   return request !== undefined && request !== recorded.request;
 }
 
@@ -43,12 +45,16 @@ export function beginSync(
   {
     renderRef,
     request,
+    specDigest,
     unchecked,
-  }: Pick<WantedSync, 'renderRef' | 'request'> & { unchecked?: string | undefined },
+  }: Pick<WantedSync, 'renderRef' | 'request' | 'specDigest'> & { unchecked?: string | undefined },
   now: string,
 ): HookRecord {
   if (hooks.length === 0 && unchecked === undefined) return { sync: undefined, hooks: [] };
-  return { sync: defined({ renderRef, request, unchecked, startedAt: now }), hooks: hooks.map(pending) };
+  return {
+    sync: defined({ renderRef, request, specDigest, unchecked, startedAt: now }),
+    hooks: hooks.map(pending),
+  };
 }
 
 /** The applied render, if its postSync hooks have not passed. A sync that applies nothing must not make a return to it look complete. */
@@ -111,6 +117,24 @@ export function skipPending(
   const hooks = record.hooks.map((status): HookStatus => {
     const isOver = status.state === 'Pending' && phases.includes(status.phase);
     return isOver ? { ...status, state: 'Skipped', message: why } : status;
+  });
+  return { ...record, hooks };
+}
+
+/** Why the syncFailed hooks have not run. */
+export const NOT_RUN = {
+  passed: 'the sync did not fail',
+  late: 'it does not run for a missed deadline',
+  rolledBack: 'it does not run for an automatic rollback',
+} as const;
+
+/** Skips the syncFailed hooks. The rollout can still fail after its sync has passed, so a later reason replaces an earlier one. */
+export function skipFailureHooks(record: HookRecord, why: keyof typeof NOT_RUN): HookRecord {
+  const hooks = record.hooks.map((status): HookStatus => {
+    const isOpen = status.state === 'Pending' || Object.values<unknown>(NOT_RUN).includes(status.message);
+    return isOpen && status.phase === 'syncFailed'
+      ? { ...status, state: 'Skipped', message: NOT_RUN[why] }
+      : status;
   });
   return { ...record, hooks };
 }

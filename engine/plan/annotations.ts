@@ -33,7 +33,7 @@ import {
   type UpdatePolicy,
 } from '../../api/annotations.ts';
 import { parsePositiveDuration } from '../../api/duration.ts';
-import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { describe, groupOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 
 /** The parsed annotations of a rendered object; missing and invalid ones have their defaults. */
 export interface ObjectAnnotations {
@@ -106,6 +106,13 @@ export function readAnnotations(object: KubeObject, invalid: InvalidAnnotation[]
   };
 }
 
+/** A Job that is meant for some phase, perhaps only for a failure. As an ordinary object, it would run at once. */
+export function isUnknownHook({ apiVersion, kind, metadata }: KubeObject): boolean {
+  const phase = metadata.annotations?.[HOOK];
+  const isJob = kind === 'Job' && groupOf(apiVersion) === 'batch';
+  return isJob && phase !== undefined && !HOOK_PHASES.some((known) => known === phase);
+}
+
 /** The phases in which an object is run as a hook of a chart; undefined for all other objects. */
 export function chartPhasesOf({ metadata }: KubeObject): ChartPhase[] | undefined {
   const text = metadata.annotations?.[CHART_HOOK];
@@ -132,10 +139,11 @@ const MAX_QUOTED = 60;
  */
 export function invalidText({ key, annotation, value, allowed }: InvalidAnnotation): string {
   const given = JSON.stringify(value.slice(0, MAX_QUOTED));
-  return `${describe(key)}: ${annotation} is ${given}: ${instead(annotation)}; allowed is ${allowed}`;
+  return `${describe(key)}: ${annotation} is ${given}: ${instead(key, annotation)}; allowed is ${allowed}`;
 }
 
-function instead(annotation: string): string {
+function instead({ group, kind }: ObjectKey, annotation: string): string {
+  if (annotation === HOOK && group === 'batch' && kind === 'Job') return 'the Job is left out';
   if (annotation === SYNC_STRATEGY) return 'the default of the render is used';
   const standard = ANNOTATION_DOCS.find(({ name }) => name === annotation)?.default ?? '';
   return standard === '' ? 'it is ignored' : `the default ${standard} is used`;

@@ -20,7 +20,12 @@ import { textAt } from '../objects/pointer.ts';
 import { clientsOf } from '../objects/clients.ts';
 import { typesOf, isDefinition } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
-import { type InvalidAnnotation, type ObjectAnnotations, readAnnotations } from './annotations.ts';
+import {
+  type InvalidAnnotation,
+  isUnknownHook,
+  type ObjectAnnotations,
+  readAnnotations,
+} from './annotations.ts';
 import { runsToEnd, weightOf } from '../objects/helmAnnotations.ts';
 import type { Release } from '../../api/release.ts';
 import { type Operated, operatedIn } from './operators.ts';
@@ -165,7 +170,8 @@ export function planOf(objects: readonly KubeObject[], defaultStrategy?: SyncStr
   const sorted = objects
     .map((object) => ({ object, key: keyOf(object) }))
     .sort((a, b) => compareKeys(a.key, b.key))
-    .map(({ object, key }) => ({ object, key, annotations: readAnnotations(object, invalid) }));
+    .map(({ object, key }) => ({ object, key, annotations: readAnnotations(object, invalid) }))
+    .filter(({ object }) => !isUnknownHook(object));
   const resources = sorted.filter(
     ({ annotations }) => (annotations.hook ?? annotations.chartPhases) === undefined,
   );

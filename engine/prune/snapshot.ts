@@ -2,6 +2,7 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import type { KubeObject, ObjectKey } from '../../api/object.ts';
 import type { Owner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
+import type { WayBack } from './wayBack.ts';
 
 // All that is known when objects leave a Release. verdict.ts decides from this alone. Sets of objects have their keys as text.
 
@@ -77,6 +78,8 @@ export interface KeptForClaims {
 /** An object that would take data along, and so gets a grace. */
 export interface Storage {
   graceMs: number;
+  /** Set if an automatic rollback may still bring it back; with the end of that time, if it is known. */
+  mayReturn?: Pick<WayBack, 'until'> | undefined;
   /** For a Release: the objects without which it cannot keep running, or be deleted. */
   needs?: ReadonlySet<string>;
 }

@@ -2,6 +2,7 @@ import type { Wait } from '../../api/inventory.ts';
 import { MAX_USERS } from '../../api/limits.ts';
 import { describe, isNamespace, keyOf, keyString, type ObjectKey } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
+import { defined } from '../objects/value.ts';
 import { isDefinition, mayHoldData } from '../plan/deletion.ts';
 import { isClaim, isVolume, userOf } from '../plan/successors.ts';
 import { isConfirmed, isConfirmedDespiteUse, needsConfirmation } from './confirmation.ts';
@@ -43,7 +44,7 @@ interface Hold extends Waiting {
  *
  * 1. Another Release wants it.
  * 2. A workload or a render names it.
- * 3. It is storage in its grace, or a Release in its grace needs it.
+ * 3. It is storage that is in its grace or that a rollback may need, or a Release that waits in this way needs it.
  * 4. It is a Secret of a removed workload whose claim stays.
  * 5. A Release that may want it cannot answer, or a user has to confirm it.
  *
@@ -212,12 +213,19 @@ class Judge implements Fates {
 
   #grace(entry: LeavingEntry, graceFrom: string | undefined): Hold | undefined {
     const { release, storage, now } = this.#snapshot;
-    const end = Date.parse(graceFrom ?? '') + (storage.get(keyString(entry))?.graceMs ?? 0);
+    const { graceMs = 0, mayReturn } = storage.get(keyString(entry)) ?? {};
     // A confirmation is a grace without an end.
-    if (!(now < end) || isConfirmed(entry, release) || needsConfirmation(entry, release)) return undefined;
-    const why = 'it has data, and spec.syncPolicy.prune.grace keeps it in case that it returns';
-    const wait: Wait = { for: 'Grace', why, until: timeOf(end) };
-    return { wait, on: { key: entry }, inDeletion: 'delete at the limit' };
+    if (graceFrom === undefined || isConfirmed(entry, release) || needsConfirmation(entry, release))
+      return undefined;
+    const end = Date.parse(graceFrom) + graceMs;
+    const holdWith = (why: string, until: string | undefined): Hold => ({
+      wait: defined({ for: 'Grace' as const, why: `it has data, and ${why}`, until }),
+      on: { key: entry },
+      inDeletion: 'delete at the limit',
+    });
+    if (now < end)
+      return holdWith('spec.syncPolicy.prune.grace keeps it in case that it returns', timeOf(end));
+    return mayReturn && holdWith('an automatic rollback may still need it', mayReturn.until);
   }
 
   #need(entry: LeavingEntry): Hold | undefined {

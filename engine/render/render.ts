@@ -7,7 +7,7 @@ import { Problems, tooLarge } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { runsToEnd } from '../objects/helmAnnotations.ts';
 import { sameJson } from '../objects/value.ts';
-import { chartPhasesOf, readAnnotations } from '../plan/annotations.ts';
+import { chartPhasesOf, isUnknownHook, readAnnotations } from '../plan/annotations.ts';
 import type { TextFile } from '../source/files.ts';
 import { adoptCharts, misplacedHooks, isSyncHookOfChart, passHookToItems } from './chartObjects.ts';
 import { type NamespaceOptions, placeInNamespaces } from './namespace.ts';
@@ -267,6 +267,6 @@ function rejectDuplicates(sources: readonly SourceObject[], problems: Problems):
 
 /** Hooks do not count as objects, because they are run instead of applied. */
 function isHook(object: KubeObject): boolean {
-  if (chartPhasesOf(object) !== undefined) return true;
+  if (chartPhasesOf(object) !== undefined || isUnknownHook(object)) return true;
   return object.kind === 'Job' && readAnnotations(object).hook !== undefined;
 }

@@ -1,7 +1,7 @@
 import type { HistoryEntry, Release, ReleaseStatus, Unfinished } from '../../api/release.ts';
 
 /** A render at the time at which it reached the cluster. */
-export interface Version extends Pick<HistoryEntry, 'signer' | 'unverified'> {
+export interface Version extends Pick<HistoryEntry, 'signer' | 'unverified' | 'unproven'> {
   renderRef: string;
   revision: string;
   /** RFC 3339. */
@@ -17,7 +17,8 @@ export interface Version extends Pick<HistoryEntry, 'signer' | 'unverified'> {
 
 /** Everything that a Release has put on its cluster, as far as its status says, newest first. */
 export function versionsOf({ status = {} }: Release): Version[] {
-  const { history = [], unfinished = [] } = status;
+  const { unfinished = [] } = status;
+  const history = markedHistory(status);
   const numbers = new Set([...history.map(({ number }) => number), ...unfinished.map(({ after }) => after)]);
   const versions = [...numbers]
     .sort((a, b) => a - b)
@@ -30,6 +31,28 @@ export function versionsOf({ status = {} }: Release): Version[] {
     );
   versions.push(...triedAgain(status, versions.at(-1)));
   return [...versions, ...underWay(status, versions.at(-1))].reverse();
+}
+
+/** Entries from before format 7 lack `unproven`. Those that came after `lastHealthy` would have replaced it if they had been healthy. */
+function markedHistory({ history = [], lastHealthy }: ReleaseStatus): readonly HistoryEntry[] {
+  if (lastHealthy === undefined) return history;
+  const healthy = history.findIndex(({ renderRef }) => renderRef === lastHealthy.renderRef);
+  return history.map((entry, index) =>
+    (healthy === -1 ? entry.appliedAt > lastHealthy.at : index < healthy)
+      ? { ...entry, unproven: true }
+      : entry,
+  );
+}
+
+/** Whether a render has been healthy at one of its tries. */
+export function wasHealthy(versions: readonly Version[], renderRef: string | undefined): boolean {
+  return versions.some(
+    (one) =>
+      one.renderRef === renderRef &&
+      one.number !== undefined &&
+      one.outcome !== 'Restored' &&
+      one.unproven !== true,
+  );
 }
 
 /** A second try of the newest entry of the history gets no entry of its own. */
@@ -73,7 +96,8 @@ function underWay({ attempt, lastAttempted }: ReleaseStatus, last: Version | und
 }
 
 /**
- * The version to go back to from one of the list: the newest one before it that is another render, and did not fail at its last try.
+ * The version to go back to from one of the list: the newest one before it that is another render, was healthy, and did not fail at its
+ * last try.
  * @param versions newest first
  */
 export function goodVersionBefore(versions: readonly Version[], index: number): Version | undefined {
@@ -83,7 +107,10 @@ export function goodVersionBefore(versions: readonly Version[], index: number): 
   const others = new Set([...failed, versions[index]?.renderRef]);
   return versions
     .slice(index + 1)
-    .find(({ number, renderRef }) => number !== undefined && !others.has(renderRef));
+    .find(
+      ({ number, renderRef }) =>
+        number !== undefined && !others.has(renderRef) && wasHealthy(versions, renderRef),
+    );
 }
 
 /**
@@ -91,12 +118,14 @@ export function goodVersionBefore(versions: readonly Version[], index: number): 
  * although a pipeline may ask for that after each failure.
  */
 export function goodVersionBehindFailure(release: Release): number | undefined {
-  const { lastAttempted, rollout, conditions = [] } = release.status ?? {};
-  const [running] = versionsOf(release);
+  const { lastAttempted, lastHealthy, rollout, conditions = [] } = release.status ?? {};
+  const versions = versionsOf(release);
+  const [running] = versions;
   if (release.spec.pin !== undefined || running === undefined || running.message !== undefined)
     return undefined;
   const hasFailed = lastAttempted?.failure !== undefined || rollout?.state === 'RolledBack';
   const isBehind = hasFailed && lastAttempted?.renderRef !== running.renderRef;
   const isDegraded = conditions.some(({ type, reason }) => type === 'Healthy' && reason === 'Degraded');
-  return isBehind && !isDegraded ? running.number : undefined;
+  const isProven = lastHealthy?.renderRef === running.renderRef || wasHealthy(versions, running.renderRef);
+  return isBehind && isProven && !isDegraded ? running.number : undefined;
 }

@@ -162,7 +162,8 @@ function readyObservation(
 function waitingHook({ hooks = [] }: ReleaseStatus): string {
   const hook = hooks.find(waitsForHealth);
   if (hook === undefined) return '';
-  return `\n${hook.phase} hook ${hook.name} waits until all objects are healthy: if they need it, set spec.content.helm.postHooksAfter: Applied`;
+  const field = hook.object === undefined ? 'lifecycleHooks.postSyncAfter' : 'content.helm.postHooksAfter';
+  return `\n${hook.phase} hook ${hook.name} waits until all objects are healthy: if they need it, set spec.${field}: Applied`;
 }
 
 function observationOf(condition: Condition, changes: Partial<Observation>): Observation {

@@ -17,7 +17,7 @@ import type {
   RolloutStatus,
 } from '../../api/release.ts';
 import type { HookRecord } from '../hooks/sync.ts';
-import { defined } from '../objects/value.ts';
+import { defined, omit } from '../objects/value.ts';
 import { gracesIn, unprunedOf } from './unpruned.ts';
 import { isDiscredited, probationOf } from '../rollout/probation.ts';
 import { rendersToKeep } from '../rollout/renders.ts';
@@ -92,6 +92,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
   const probation = probationOf(release, after, { hasPods: progress.hasPods === true, now: at });
   const status = defined({
     ...records,
+    history: after.history?.map((entry) => withProof(entry, defined({ ...records, probation }))),
     probation,
     running: runningOf(release, after, progress),
     stranded: strandedOf(release, defined({ ...records, probation }), progress, at),
@@ -240,6 +241,7 @@ function historyOf(
     number: (latest?.number ?? 0) + 1,
     ...render,
     appliedAt: now,
+    unproven: true,
     by,
     ...commandFieldsOf(release, render.renderRef),
   });
@@ -253,6 +255,13 @@ function historyOf(
     0,
     limit,
   );
+}
+
+/** A version is proven by being `lastHealthy`. A failed probation takes that back. */
+function withProof(entry: HistoryEntry, { lastHealthy, probation }: ReleaseStatus): HistoryEntry {
+  if (entry.renderRef === lastHealthy?.renderRef) return omit(entry, 'unproven');
+  const hasFailed = probation?.hasFailed === true && probation.renderRef === entry.renderRef;
+  return hasFailed ? { ...entry, unproven: true } : entry;
 }
 
 function rolloutOf(

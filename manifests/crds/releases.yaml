@@ -2403,6 +2403,12 @@ spec:
                       x-kubernetes-list-type: map
                       x-kubernetes-list-map-keys:
                         - name
+                    postSyncAfter:
+                      type: string
+                      enum:
+                        - Applied
+                        - Healthy
+                      description: "When the postSync hooks of the spec and of the source start: after the last wave, or when all objects are healthy. Default: Applied."
                     syncFailed:
                       type: array
                       items:
@@ -2466,6 +2472,9 @@ spec:
                       type: string
                       description: Why the Release is pinned.
                       maxLength: 1024
+                    force:
+                      type: boolean
+                      description: "If true, the render is applied at once: without a dry run, hooks or gates."
                   description: A stored render to apply instead of the current one of the source.
                   x-kubernetes-validations:
                     - rule: "[has(self.renderRef), has(self.history)].filter(set, set).size() == 1"
@@ -3621,7 +3630,7 @@ spec:
                       maxLength: 71
                     request:
                       type: string
-                      description: The sync request that started the sync.
+                      description: The last sync request that has started or joined the sync.
                       minLength: 1
                       maxLength: 64
                     startedAt:
@@ -3629,6 +3638,11 @@ spec:
                       description: When the sync started.
                       format: date-time
                       maxLength: 64
+                    specDigest:
+                      type: string
+                      description: Digest of the hooks in spec.lifecycleHooks when the sync started.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
                     passed:
                       type: array
                       items:
@@ -3686,6 +3700,9 @@ spec:
                     lacksWorkloads:
                       type: boolean
                       description: It upgrades a new namespace in which workloads are missing, so a forced sync skips a hook that has failed.
+                    abandoned:
+                      type: boolean
+                      description: If true, a forced pin or an unpin has ended this sync. A hook that still runs may finish.
                     ended:
                       type: boolean
                       description: If true, the next sync starts as soon as the running hooks of this one are deleted.
@@ -3776,6 +3793,9 @@ spec:
                         description: When the render was applied.
                         format: date-time
                         maxLength: 64
+                      unproven:
+                        type: boolean
+                        description: If true, the render has not become healthy, or has failed its probation. `rollback` does not choose it.
                       by:
                         type: string
                         description: The user who requested the sync.

@@ -154,10 +154,15 @@ export class Driver {
   /**
    * Runs a change. With `--local` it first checks the rights of the user, waits for other commands, and installs the CRDs.
    * @param before the first write, such as that of a namespace
+   * @param advise a further hint after the timeout
    * @throws CliProblem with exit code 124 after the timeout
    */
   async run(
-    work: Work & { timeoutMs?: number; before?: () => Promise<void> },
+    work: Work & {
+      timeoutMs?: number;
+      before?: () => Promise<void>;
+      advise?: (release: Release) => string | undefined;
+    },
     change: (run: Run) => Promise<number>,
   ): Promise<number> {
     const { flags, io } = this.#call;
@@ -179,16 +184,15 @@ export class Driver {
         if (interrupted.aborted) io.stderr.write(`Interrupted: ${rest}.\n`);
         if (error !== timeout.reason) throw interrupted.aborted ? interrupted.reason : error;
         const found = await Promise.allSettled(work.releases.map(({ metadata }) => this.find(metadata)));
-        const why = found.flatMap((one) =>
-          one.status === 'fulfilled' && one.value ? waitsFor(one.value) : [],
-        );
+        const live = found.flatMap((one) => (one.status === 'fulfilled' && one.value ? one.value : []));
         const names = work.releases.map(
           ({ metadata: { name, namespace = '' } }) => `${name} -n ${namespace}`,
         );
         throw new CliProblem(`the command did not finish within ${formatDuration(limitMs)}`, {
-          why,
+          why: live.map((release) => waitsFor(release)),
           hints: [
             rest,
+            ...live.flatMap((release) => work.advise?.(release) ?? []),
             ...names.map((name) => `to see what it waits for: kubectl convoy release why ${name}`),
           ],
           exitCode: 124,

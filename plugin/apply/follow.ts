@@ -31,6 +31,8 @@ export interface Begun extends Written {
   announce?: () => void;
   /** Hides the secret values of its render. */
   hide?: Hide | undefined;
+  /** What the user can do instead of waiting. */
+  advise?: (release: Release) => string | undefined;
 }
 
 /** Thrown if no controller has reacted. */
@@ -129,14 +131,14 @@ function linesOfAll(views: readonly RolloutView[], now: Date): Map<string, strin
 /** Follows one Release. */
 class Rollout {
   readonly causes: Causes;
-  readonly #written: Written;
+  readonly #written: Begun;
   readonly #follower: Follower;
   readonly #since: number;
   #controller: Run['controller'];
   #hasSeenOwnStatus = false;
   #ended: RolloutView | undefined;
 
-  constructor(written: Written, { controller }: Run, since: number, causes: Causes) {
+  constructor(written: Begun, { controller }: Run, since: number, causes: Causes) {
     this.causes = causes;
     this.#written = written;
     this.#follower = new Follower(written, 'Spec');
@@ -153,7 +155,8 @@ class Rollout {
     const state = this.#stateOf(stored, judged, now);
     const release = (isOver(state) ? judged : undefined) ?? stored ?? this.#written.release;
     const seen = { release, inventory: followed.inventoryOf(release), state, since: this.#since };
-    const view = { ...seen, causes: state.phase === 'queued' ? [] : await this.causes.look(seen) };
+    const causes = state.phase === 'queued' ? [] : await this.causes.look(seen);
+    const view = { ...seen, causes, advice: this.#written.advise?.(release) };
     if (isOver(state)) this.#ended = view;
     return view;
   }

@@ -18,10 +18,12 @@ const QUIET_MS = 5_000;
 
 export interface RolloutView extends SyncView {
   causes: readonly Cause[];
+  advice?: string | undefined;
 }
 
 /** The page that a terminal redraws. After a failure, the report takes its place. */
-export function frameOf({ release, inventory, state, since, causes }: RolloutView, page: Page): string[] {
+export function frameOf(view: RolloutView, page: Page): string[] {
+  const { release, inventory, state, since, causes, advice } = view;
   if (state.phase === 'failed') return [];
   const { name, namespace = '' } = release.metadata;
   const subject = `Rollout of ${name} in ${namespace}`;
@@ -38,12 +40,13 @@ export function frameOf({ release, inventory, state, since, causes }: RolloutVie
     ...table,
     ...field(page, 'Rollout', courseText(release, left)),
     ...causes.flatMap(({ text }) => field(page, 'Cause', text, 'bad')),
+    ...field(page, 'Try', advice),
   ];
 }
 
 /** The lines of a log, by their subjects. Each is printed when it changes. */
 export function linesOf(view: RolloutView, now: Date): [string, string][] {
-  const { release, inventory, state, causes, since } = view;
+  const { release, inventory, state, causes, since, advice } = view;
   if (state.phase === 'queued' || state.phase === 'failed') return [];
   const waves = isTakenBack(release) || hasFailed(release) ? [] : wavesOf(release, inventory, now);
   const isRunning = state.phase === 'running';
@@ -57,6 +60,7 @@ export function linesOf(view: RolloutView, now: Date): [string, string][] {
       ({ first }, at) => [`cause${at === 0 ? '' : ` ${at + 1}`}`, first] as const,
     ),
     ['rollout', isRunning ? courseText(release, (until) => `at ${timestamp(new Date(until))}`) : undefined],
+    ['try', isRunning && isSlow ? advice : undefined],
   ];
   return lines.flatMap(([about, text]) => (text === undefined ? [] : [[about, text]]));
 }

@@ -5,6 +5,7 @@ import { formatSyncRequest, joinOrReplace } from '../../api/syncRequest.ts';
 import { handledIds, requestSync } from '../../client/act/sync.ts';
 import type { Session } from '../../client/session/session.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
+import { isRunning } from '../../engine/hooks/running.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { hasAddress } from '../../engine/source/place.ts';
 import type { Inputs } from '../../engine/waves/inputs.ts';
@@ -51,7 +52,7 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
     return { release: await store(session.client, wanted) };
   const request = {
     id: randomUUID(),
-    force: known.retries && live !== undefined,
+    force: isForced(live, known),
     ...(known.rerenders && { rerender: true as const }),
   };
   const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), request);
@@ -61,6 +62,13 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
   const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };
   const requested = { ...release, metadata: { ...metadata, annotations } };
   return { release: await store(session.client, { ...wanted, release: requested }), request: request.id };
+}
+
+/** A job with `--retry` may run again while its migration still runs. Nothing has failed then, and force would stop that hook. */
+function isForced(live: Release | undefined, { retries }: Known): boolean {
+  const { hooks = [], rollout } = live?.status ?? {};
+  const hasFailed = rollout?.state === 'RolledBack' || rollout?.state === 'Failed';
+  return retries && live !== undefined && (hasFailed || !hooks.some(isRunning));
 }
 
 /** Whether the controller may have a revision from before the last push, also for another Release. */
@@ -82,7 +90,7 @@ async function requestIfNeeded(
   const isManual =
     spec.syncPolicy?.mode === 'Manual' && (!isSame || isOtherRender || reason === 'WaitingForSync');
   const hasFailed = failsCommand(reason) && !needsForce(reason) && (isSame || !isOtherRender);
-  const force = known.retries && live !== undefined;
+  const force = isForced(live, known);
   if (!force && !isManual && !hasFailed && !(isSame && needsFetch(stored, known)))
     return { release: stored, hasUnreadInput: isSame && isOtherRender && hasOtherInputs(stored, known) };
   const { release, request } = await requestSync(

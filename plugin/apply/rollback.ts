@@ -6,7 +6,7 @@ import { diffRelease } from '../../client/diff/diffRelease.ts';
 import { releaseInput } from '../../client/diff/input.ts';
 import { isInDoubt } from '../../client/diff/report.ts';
 import type { Session } from '../../client/session/session.ts';
-import { goodVersionBefore, goodVersionBehindFailure, versionsOf } from '../../engine/rollout/versions.ts';
+import { isPinHeldUp } from '../../client/state/heldPin.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { parseReference, type Reference } from '../../client/history/stored.ts';
 import { textOf } from '../../client/lines/text.ts';
@@ -15,7 +15,6 @@ import { doubt } from '../diff/diff.ts';
 import { diffPage } from '../diff/page.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { readInventory } from '../../client/session/inventory.ts';
-import { readinessOf } from '../../client/state/readiness.ts';
 import { Driver } from './drive.ts';
 import { followRollouts } from './follow.ts';
 import type { RolloutView } from './progress.ts';
@@ -28,14 +27,13 @@ import { pinnedNumber } from '../../engine/rollout/renders.ts';
 import { refuseOvertaken, withMark } from './mark.ts';
 import { withoutTimeout } from './settings.ts';
 import { refuseOtherNamespace } from './helmTarget.ts';
-
-/** Ends the mark of a pin that replaces one of `release pin`, so that no `apply` ends it either. */
-const HELD = ',held';
+import { HELD, historyCommand, type RollbackTarget, rollbackTargetOf } from './rollbackTarget.ts';
 
 /** `rollback NAME`: pins a Release to an earlier version, shows what changes, and waits. */
 export const rollback = async (call: Invocation): Promise<number> => {
   const { flags, io, name = '' } = call;
   const asked = flags.to === undefined ? undefined : parseReference(flags.to, '--to');
+  const advise = (release: Release): string | undefined => forceAdvice(release, call);
   let ended: RolloutView[] = [];
   const code = await Driver.use(call, async (driver) => {
     const { session } = driver;
@@ -44,22 +42,25 @@ export const rollback = async (call: Invocation): Promise<number> => {
     await driver.requireController([session.namespace], [read]);
     const inventory = flags.local ? await readInventory(session, read) : [];
     const written = 'unreadable' in inventory ? [] : inventory.map(entryKey);
-    return await driver.run({ releases: [read], written, deleted: [] }, async (run) => {
+    return await driver.run({ releases: [read], written, deleted: [], advise }, async (run) => {
       const live = await getRelease(session, name);
       refuseEnding(live);
       refuseSuspended(live);
       refuseOvertaken(live, read);
-      const running = asked === undefined ? goodVersionBehindFailure(live) : undefined;
-      if (running !== undefined) {
-        io.stdout.write(staysText(live, running));
+      const target: RollbackTarget = asked === undefined ? rollbackTargetOf(live) : { to: asked };
+      if ('stays' in target) {
+        io.stdout.write(staysText(live, target.stays));
         return 0;
       }
-      const named = await findHeld(session, live, asked ?? versionBefore(live));
+      const named = await findHeld(session, live, target.to);
       const to = String(named.number ?? named.renderRef);
       io.stdout.write(`Release ${name} in ${session.namespace} goes back to version ${to}.\n\n`);
       await showChanges(call, session, parseReference(to, '--to'));
       io.stdout.write('\n');
-      const pin = pinOf(named, flags.reason ?? live.spec.pin?.reason ?? 'kubectl convoy rollback');
+      const pin = pinOf(named, {
+        reason: flags.reason ?? live.spec.pin?.reason ?? 'kubectl convoy rollback',
+        force: flags.force || (target.isContinued && live.spec.pin?.force),
+      });
       const mark = live.spec.pin === undefined || isRollbackPin(live) ? to : to + HELD;
       const metadata = {
         ...live.metadata,
@@ -73,14 +74,15 @@ export const rollback = async (call: Invocation): Promise<number> => {
         live,
       );
       run.start([release]);
-      ended = await followRollouts(call, session, run, [{ release }]);
+      ended = await followRollouts(call, session, run, [{ release, advise }]);
       return 0;
     });
   });
   if (code !== 0) return code;
   const result = reportRollouts(call, ended, {
     isLocal: flags.local,
-    next: (release) => `it stays pinned. To choose another version with --to: ${historyCommand(release)}`,
+    next: (release) =>
+      advise(release) ?? `it stays pinned. To choose another version with --to: ${historyCommand(release)}`,
     retries: true,
   });
   if (result === 0) for (const { release } of ended) io.stdout.write(wayBack(release, call));
@@ -97,32 +99,18 @@ function refuseSuspended({ metadata: { name, namespace = '' }, spec }: Release):
     });
 }
 
-/** A second rollback goes further back, never forth to the version that the first one has left. One that is not complete is continued. */
-function versionBefore(release: Release): Reference {
-  const { pin } = release.spec;
-  if ((isRollbackPin(release) || isRollbackPin(release, HELD)) && readinessOf(release).status !== 'True')
-    return parseReference(String(pinnedNumber(release) ?? pin?.renderRef), 'spec.pin');
-  const versions = versionsOf(release);
-  const pinned = release.status?.pin;
-  const at = versions.findLastIndex(
-    ({ renderRef, number }) => renderRef === pinned?.renderRef && (pinned.history ?? number) === number,
-  );
-  const number = goodVersionBefore(versions, Math.max(at, 0))?.number;
-  if (number !== undefined) return { number };
+/** It names the version, since a rollback without `--to` would go further back if this one had ended meanwhile. */
+function forceAdvice(release: Release, { flags }: Invocation): string | undefined {
+  if (!isPinHeldUp(release)) return undefined;
   const { name, namespace = '' } = release.metadata;
-  throw new CliProblem(`Release ${name} in ${namespace} has no healthy version before the present one`, {
-    hints: [`to list the versions, one of which you can choose with --to: ${historyCommand(release)}`],
-  });
+  const to = pinnedNumber(release) ?? release.spec.pin?.renderRef ?? '';
+  return `to skip hooks and gates: kubectl convoy rollback ${name} -n ${namespace} --to ${to} --force${flags.local ? ' --local' : ''}`;
 }
 
 function staysText(release: Release, number: number): string {
   const { name, namespace = '' } = release.metadata;
   return `Release ${name} in ${namespace} runs version ${number}, since the one after it has failed. Nothing was changed.
 To pin it, add --to ${number}. To choose an earlier one: ${historyCommand(release)}\n`;
-}
-
-function historyCommand({ metadata: { name, namespace = '' } }: Release): string {
-  return `kubectl convoy release history ${name} -n ${namespace}`;
 }
 
 function wayBack(release: Release, { flags }: Invocation): string {

@@ -1,12 +1,17 @@
 import { commandOf } from '../../api/command.ts';
 import type { Release } from '../../api/release.ts';
 import { shortDigest } from '../../client/text/text.ts';
-import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
+import { BEFORE_TAKEOVER, pinnedNumber } from '../../engine/rollout/renders.ts';
 
-/** A render as people know it, such as `version 3 (shop-1.4.0)`. One that was never applied completely has no number. */
+/**
+ * A render as people know it, such as `version 3 (shop-1.4.0)`. One that was never applied completely has no number. A pin adds an entry
+ * to the history, but keeps the number that the user has chosen.
+ */
 export function versionName(release: Release, renderRef: string | undefined): string {
   const { history = [], unfinished = [], lastAttempted } = release.status ?? {};
-  const entry = history.find((one) => one.renderRef === renderRef);
+  const entries = history.filter((one) => one.renderRef === renderRef);
+  const pinned = renderRef === release.spec.pin?.renderRef ? pinnedNumber(release) : undefined;
+  const entry = entries.find(({ number }) => number === pinned) ?? entries[0];
   const isLatest = renderRef === undefined || renderRef === lastAttempted?.renderRef;
   const { revision = '' } =
     entry ?? [lastAttempted, ...unfinished].find((one) => one?.renderRef === renderRef) ?? {};
@@ -14,7 +19,9 @@ export function versionName(release: Release, renderRef: string | undefined): st
   const ofCommand = mark?.generation === release.metadata.generation ? mark?.input : undefined;
   const input = (entry === undefined ? ofCommand : entry.command?.input) ?? revisionText(revision);
   const name =
-    entry === undefined ? `${isLatest ? 'the new' : 'an earlier'} version` : `version ${entry.number}`;
+    entry === undefined
+      ? `${isLatest ? 'the new' : 'an earlier'} version`
+      : `version ${pinned ?? entry.number}`;
   return input === '' ? name : `${name} (${input})`;
 }
 

@@ -55,7 +55,7 @@ export const FLAGS = {
   'no-headers': toggle('Omit the headers of tables'),
   watch: { ...toggle('Keep watching, and show each change'), alias: 'w' },
   force: toggle(
-    'Restart the rollout: clear the state Failed or RolledBack, restart the timeouts of waves, and skip the dry run',
+    'Restart the rollout: clear the state Failed or RolledBack, restart the timeouts of waves, stop a running lifecycle hook, and skip the dry run',
   ),
   rerender: toggle('Render the chart again, with new random values and new answers to lookup'),
   'show-secrets': toggle('Also print the values of Secrets'),

@@ -83,6 +83,7 @@ function pinText(release: Release, now: Date): string {
   const reason = spec.pin?.reason;
   return [
     `to ${which}; its source is not applied${writtenText(release, 'pin', now)}`,
+    ...(spec.pin?.force === true ? ['forced: it has no dry run, hooks or gates'] : []),
     ...(reason === undefined ? [] : [`reason: ${reason}`]),
   ].join('\n');
 }

@@ -45,14 +45,16 @@ export const APPLY_VERBS: readonly Verb[] = [
     path: ['rollback'],
     positional: '<NAME>',
     summary: 'Go back to the healthy version before the present one, and wait',
-    flags: ['namespace', 'to', 'reason', 'local', 'timeout'],
+    flags: ['namespace', 'to', 'reason', 'force', 'local', 'timeout'],
     flagTexts: {
+      force: 'Apply the version at once, without a dry run, hooks or gates',
       reason: 'Why, such as a ticket; shown in the status',
       timeout: 'Give up after this time (default 10m)',
     },
     examples: [
       ['rollback shop --reason INC-7', 'Go back one healthy version'],
       ['rollback shop --to 3', 'Go back to version 3 of the history'],
+      ['rollback shop --force', 'Go back although a hook or a gate is in the way'],
     ],
     load: async () => (await import('../apply/rollback.ts')).rollback,
   },

@@ -125,6 +125,7 @@ const PRUNE_WAITING: Reason = {
 | the line says | what to do |
 |---|---|
 | \`prune.grace\` keeps it | Nothing. It is deleted at the time in the line. |
+| an automatic rollback may still need it | Nothing. It is deleted when the new version has passed its hooks and its probation. If that version needs it gone, run the command. |
 | \`prune.confirm\` lists its kind | Run the command. |
 | a claim stays, and its workload has read this Secret | If you no longer need the data, delete the claim. The Secret then goes too. |
 | a workload or render names it | Add the object to the source of a Release, or remove it from the workload. To delete it anyway, name it: \`release prune shop secret/login\`. |

@@ -60,11 +60,15 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
   const generation = useSignal(detail.value?.generation ?? '');
   const reason = useSignal('');
   const version = useSignal('');
+  const isForced = useSignal(false);
   const result = useSignal<ActionResult | undefined>(undefined);
   const isBusy = useSignal(false);
   const { wish, label, next, asks = [], typed, preview: compared, basis } = offer.value;
   const found = usePreview(wish, compared, `${generation.value} ${basis}`);
-  const complete = filled(offer.value, version.value, reason.value);
+  const complete = {
+    ...filled(offer.value, version.value, reason.value),
+    ...(isForced.value && { force: true }),
+  };
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (isBusy.value) return;
@@ -94,6 +98,16 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
         )}
         {asks.includes('reason') && <Field label="Reason" value={reason} isRequired />}
         {asks.includes('optionalReason') && <Field label="Reason (optional)" value={reason} />}
+        {asks.includes('force') && (
+          <label>
+            <input
+              type="checkbox"
+              checked={isForced.value}
+              onChange={({ currentTarget }) => (isForced.value = currentTarget.checked)}
+            />{' '}
+            Force: apply it at once, without a dry run, hooks or gates
+          </label>
+        )}
         <Command text={here(commandText(complete))} />
         {result.value?.ok === false && (
           <pre role="alert" class="error">

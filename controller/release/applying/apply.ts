@@ -76,13 +76,14 @@ export async function sendWaves(
   const { renderRef } = rendered;
   const { healthOf } = options;
   const isRollback = purpose === 'Rollback';
-  const gates = isRollback ? undefined : healthOf;
+  const gates = isRollback || run.release.spec.pin?.force === true ? undefined : healthOf;
   const done: Waves = {};
   try {
     await confirmTarget(run, current.inventory);
     const result = await applyWaves(run, current, { ...options, healthOf: gates });
     reportChanges(run, renderRef, result);
-    const waves = gates === undefined ? result.waves : withHealth(result.waves, plan, gates);
+    const waves =
+      isRollback || healthOf === undefined ? result.waves : withHealth(result.waves, plan, healthOf);
     done.waves = isRollback ? undefined : waves;
     done.notRestored = purpose === 'Sync' ? [] : notRestored(run, result.changes);
     const stop = result.stop && (await clearHolders(run, current, result.stop));

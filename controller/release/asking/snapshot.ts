@@ -1,9 +1,10 @@
 import type { InventoryEntry } from '../../../api/inventory.ts';
-import { keyString, type KubeObject, storeKey } from '../../../api/object.ts';
+import { keyOf, keyString, type KubeObject, storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
 import type { DeletionScope } from '../../../apply/delete/scope.ts';
 import { listingParents, readSurroundings } from '../../../apply/delete/surroundings.ts';
+import { readWayBack } from '../../../apply/delete/wayBack.ts';
 import { Lineage } from '../../../apply/live/lineage.ts';
 import { mayHoldData, takenBackBy } from '../../../engine/plan/deletion.ts';
 import { isPruned, keepsObjects, removalsIn } from '../../../engine/prune/removal.ts';
@@ -38,6 +39,11 @@ export async function gatherSnapshot(run: ReleaseRun, gathering: Gathering): Pro
   const more = {
     inheritedGraceMs: current && entries.some(mayHoldData) ? await inheritedGraceMs(run) : undefined,
     formerRendersOf: (some: readonly InventoryEntry[]) => formerRenders(run, some),
+    wayBack:
+      current &&
+      (await readWayBack({ release, renderRef: current.rendered.renderRef }, entries, async (renderRef) =>
+        (await formerRenders(run, [{ renderRef }])).map(keyOf),
+      )),
   };
   const around = await readSurroundings({ ...scope, ...more }, entries, (entry) => opened.has(entry));
   const parents = await listingParents(scope, open);
@@ -79,7 +85,7 @@ async function ask(
 /** The store has only the last renders. */
 async function formerRenders(
   { services, release }: ReleaseRun,
-  entries: readonly InventoryEntry[],
+  entries: readonly Pick<InventoryEntry, 'renderRef'>[],
 ): Promise<KubeObject[]> {
   const objects: KubeObject[] = [];
   for (const renderRef of new Set(entries.map((entry) => entry.renderRef))) {

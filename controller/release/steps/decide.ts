@@ -10,7 +10,14 @@ import type { ReleaseRun } from '../../run/run.ts';
 import type { Applied, ApplyInput } from '../applying/apply.ts';
 import { type Ending, merged, stopped } from '../outcome/found.ts';
 import { isWhollyApplied } from '../rendering/listing.ts';
-import { asRolloutFailure, decideAgain, type Decided, type Rolling, rolloutAt } from '../health/rollout.ts';
+import {
+  asRolloutFailure,
+  decideAgain,
+  type Decided,
+  type Rolling,
+  rolloutAt,
+  whyRolloutFailed,
+} from '../health/rollout.ts';
 import type { Prepared } from './attempt.ts';
 
 /** The state from which this reconcile sends waves. */
@@ -73,16 +80,21 @@ async function runLaterHooks(
     await hooks.failed({ reason: 'HookFailed' });
   if (applied.stop !== undefined) return { stop: asRolloutFailure(applied.stop, rollout) };
   const before = hooks.verdict;
-  const failure = await stopOf(postSync(run, hooks, applied), run.signal);
+  const failure = await stopOf(postSync(run, hooks, { ...applied, rollout }), run.signal);
   // The next reconcile decides the rollout by the result.
   const requeueAt = isDeepStrictEqual(hooks.verdict, before) ? undefined : run.services.now().getTime();
   return { stop: failure ?? (await stopOf(hooks.continueFailed(), run.signal)), requeueAt };
 }
 
 /** @throws Halt while a hook runs; in manual mode also while one waits for health, since only the sync request can start it */
-async function postSync({ release }: ReleaseRun, hooks: LifecycleHooks, { health }: Applied): Promise<void> {
+async function postSync(
+  { release }: ReleaseRun,
+  hooks: LifecycleHooks,
+  { health, rollout }: Applied & Pick<Decided, 'rollout'>,
+): Promise<void> {
   const unhealthy = typeof health === 'object' && health.reason !== 'AllHealthy' ? health : undefined;
-  const hasPassed = await hooks.postSync({ isHealthy: unhealthy === undefined });
+  const isLate = whyRolloutFailed(release, rollout) !== undefined;
+  const hasPassed = await hooks.postSync({ isHealthy: unhealthy === undefined, isLate });
   if (hasPassed || unhealthy === undefined || release.spec.syncPolicy?.mode !== 'Manual') return;
   throw new Halt(unhealthy.message, { reason: unhealthy.reason, resume: 'event' });
 }

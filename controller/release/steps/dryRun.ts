@@ -37,7 +37,8 @@ async function sendDryRun(
 ): Promise<{ isTested: boolean; jobs: JobRecord[] }> {
   let foreign: KubeObject[] | undefined;
   const options = {
-    isForced: attempt?.request?.force === true,
+    isForced:
+      attempt !== undefined && (attempt.request?.force === true || run.release.spec.pin?.force === true),
     isSkipped: attempt?.dryRunPassed !== false,
     onForeign: (tested: KubeObject[]) => void (foreign = tested),
   };

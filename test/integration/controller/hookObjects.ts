@@ -8,7 +8,7 @@ export interface HookFate {
   /** Time until they succeed. */
   delay?: string;
   /** `unready`: they run until `healPod`. */
-  fail?: 'exit' | 'unready';
+  fail?: 'exit' | 'unready' | 'image-pull';
 }
 
 /** The spec of a Job whose pods behave like this. */

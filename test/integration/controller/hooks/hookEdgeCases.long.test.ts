@@ -86,7 +86,7 @@ test('A finalizer on a Job that has finished does not delay the sync', async () 
   await removeFinalizer(job);
 });
 
-test('A new render replaces one whose hook is still running, after the pods of that hook are gone', async () => {
+test('A forced sync replaces a render whose hook is still running, after the pods of that hook are gone', async () => {
   await releases.create({
     source: { inline: configMapYaml('second') },
     lifecycleHooks: { preSync: [hook('migrate', { delay: '10m' })] },
@@ -103,6 +103,7 @@ test('A new render replaces one whose hook is still running, after the pods of t
       lifecycleHooks: { preSync: [hook('migrate', { delay: '1s' })] },
     },
   });
+  await releases.requestSync('now', { force: true });
   const third = await releases.until(({ status }) => {
     const next = status?.hooks?.[0];
     return next?.uid !== undefined && next.job !== job;
@@ -197,10 +198,10 @@ const fixed = (value: string): object => ({
   data: { value },
 });
 
-/** Applies a render that is superseded while its hook runs. */
+/** Applies a render that is superseded while its hook waits for an image. */
 async function hookRuns(inline: string): Promise<void> {
   await releases.patch({
-    spec: { source: { inline }, lifecycleHooks: { preSync: [hook('migrate', { delay: '10m' })] } },
+    spec: { source: { inline }, lifecycleHooks: { preSync: [hook('migrate', { fail: 'image-pull' })] } },
   });
   await untilJobExists(releases, 'migrate');
 }

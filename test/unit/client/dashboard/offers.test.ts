@@ -47,3 +47,18 @@ test.for<[string, object, object | undefined]>([
   const offer = offers.find((one) => one.label === label);
   expect([offer?.label, offer?.preview]).toEqual([label, preview]);
 });
+
+test.for([
+  ['WaitingForWaveHealth', false, 'Force #2'],
+  ['HookFailed', false, 'Force #2'],
+  ['HookFailed', true, 'Unpin'],
+  ['Progressing', false, 'Unpin'],
+] as const)('A pin with the reason %s and force: %s first offers %s', ([reason, force, label]) => {
+  const conditions = [{ type: 'Ready', status: 'False', reason, message: '', observedGeneration: 1 }];
+  const held = {
+    metadata: { name: 'a', generation: 1 },
+    spec: { pin: { ...pin, force } },
+    status: { conditions },
+  };
+  expect(releaseOffers(held as never, false)[0]?.label).toBe(label);
+});

@@ -42,3 +42,19 @@ describe('The hash of the applied fields', () => {
     expect(appliedMark({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }, 'convoy')).toBe('');
   });
 });
+
+test.each([
+  ['v1', 'PersistentVolumeClaim', ['metadata', 'annotations'], true],
+  ['v1', 'Secret', ['data'], true],
+  ['apps/v1', 'Deployment', ['spec', 'template', 'metadata', 'annotations'], true],
+  ['v1', 'Service', ['spec', 'selector'], false],
+  ['v1', 'Secret', ['data', 'password'], false],
+  ['example.com/v1', 'Secret', ['data'], false],
+])('If others take from %s %s the field %j, that is no drift: %s', (apiVersion, kind, path, isSame) => {
+  const markOf = (fields: object) => {
+    const fieldsV1 = { 'f:type': {}, ...fields };
+    return appliedMark({ ...object({ ...OWN, fieldsV1 }), apiVersion, kind }, 'convoy');
+  };
+  const owned = path.reduceRight((below, field) => ({ [`f:${field}`]: below }), {});
+  expect(markOf(owned) === markOf({})).toBe(isSame);
+});

@@ -59,8 +59,9 @@ test('A hook in the render is not a resource, and its wave does not affect other
   expect(orderProblems([namespace, hook])).toEqual([]);
 });
 
-test('A Job with an invalid hook phase remains a resource', () => {
-  expect(objectsOfPlan(planOf([job('a', { hook: 'sometimes' })]))).toHaveLength(1);
+test('A Job with an invalid hook phase is neither a resource nor a hook', () => {
+  const plan = planOf([job('a', { hook: 'sometimes' })]);
+  expect([objectsOfPlan(plan), plan.hooks, plan.invalid.length]).toEqual([[], [], 1]);
 });
 
 test.each([

@@ -1,0 +1,18 @@
+import type { AppliedReason } from '../../api/conditions.ts';
+import type { Release } from '../../api/release.ts';
+import { conditionOf } from '../../engine/status/conditions.ts';
+
+const AT_HOOK_OR_GATE: readonly string[] = [
+  'WaitingForHook',
+  'HookFailed',
+  'WaitingForWaveHealth',
+  'WaveFailed',
+  'RolloutFailed',
+] satisfies AppliedReason[];
+
+/** Whether a pin waits or has failed at something that `spec.pin.force` would skip. */
+export function isPinHeldUp({ metadata, spec: { pin }, status }: Release): boolean {
+  const { reason = '', observedGeneration } = conditionOf(status?.conditions, 'Ready') ?? {};
+  const isHeld = observedGeneration === metadata.generation && AT_HOOK_OR_GATE.includes(reason);
+  return isHeld && pin !== undefined && pin.force !== true;
+}

@@ -1,0 +1,88 @@
+// Ends the hooks of a sync that another sync, a forced pin or a rollback replaces (docs/reference/hooks.md, "A running hook may finish").
+import { storeKey } from '../../api/object.ts';
+import type { HookStatus } from '../../api/release.ts';
+import { podsOf } from '../../apply/live/pods.ts';
+import { hookKey } from '../../engine/hooks/chartHook.ts';
+import { isRunning, isStuck, mayFinish } from '../../engine/hooks/running.ts';
+import { withHook } from '../../engine/hooks/sync.ts';
+import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
+import type { Halt } from '../base/halt.ts';
+import type { ReleaseRun } from '../run/run.ts';
+import { endHooks } from './hookJob.ts';
+import { type HookRunner, objectOf, textOf } from './hookRunner.ts';
+
+/** Pods are not watched, and a Job does not change when its pod cannot pull an image (ms). */
+const STUCK_CHECK_MS = 10_000;
+
+/** The running hooks, without the lifecycle hooks that are stuck. A hook whose pods cannot be read may be at work. */
+export async function hooksAtWork({ services }: ReleaseRun, { record }: HookRunner): Promise<HookStatus[]> {
+  const atWork: HookStatus[] = [];
+  for (const hook of record.sync?.ended === true ? [] : record.hooks.filter(isRunning)) {
+    const found =
+      hook.object === undefined
+        ? await podsOf(services.target.client, hookKey(hook)).catch(unless(isForbidden, isNotFound))
+        : undefined;
+    if (found === undefined || !isStuck(hook, found.pods, services.now().getTime())) atWork.push(hook);
+  }
+  return atWork;
+}
+
+/** Ends the reconcile until the hook has ended or is stuck. */
+export function awaitEnd({ services, release }: ReleaseRun, runner: HookRunner, status: HookStatus): Halt {
+  const { kind, namespace, name } = hookKey(status);
+  const isOfChart = status.object !== undefined;
+  const halt = runner.waitFor(status, isOfChart ? Infinity : services.now().getTime() + STUCK_CHECK_MS);
+  const command = isOfChart
+    ? `kubectl -n ${namespace} delete ${kind.toLowerCase()} ${name}`
+    : `kubectl convoy release sync ${release.metadata.name} -n ${release.metadata.namespace ?? ''} --force`;
+  halt.reword(
+    (text) => `waiting until a hook of the previous sync has ended: ${text} – to stop it: ${command}`,
+  );
+  return halt;
+}
+
+/** Deletes the Jobs of the sync, since two runs of a hook must not overlap. @throws Halt until their pods are gone */
+export async function removeJobs(run: ReleaseRun, runner: HookRunner, why: string): Promise<void> {
+  const { sync, hooks } = runner.record;
+  const left = await endHooks(run.services, run.release, hooks, why);
+  if (left.length === 0 || sync === undefined) return;
+  runner.record = { sync: { ...sync, ended: true }, hooks };
+  const names = left.map((status) => `${textOf(status)} (${objectOf(status)})`).join(', ');
+  throw runner.wait(`waiting until the previous sync has stopped: ${names} is terminating`, left, Infinity);
+}
+
+/**
+ * Leaves the sync for an earlier render, which waits for nothing: pending hooks are skipped, and running ones finish beside it or are stopped.
+ * @returns when to look at the running hooks again, in milliseconds since the epoch
+ */
+export async function leaveBehind(
+  run: ReleaseRun,
+  runner: HookRunner,
+  phases: readonly HookStatus['phase'][],
+  why: string,
+): Promise<number> {
+  runner.skip(phases, why);
+  let dueAt = Infinity;
+  for (const status of runner.record.hooks.filter(({ state }) => state === 'Running')) {
+    if (mayFinish(status, 'GoingBack')) dueAt = Math.min(dueAt, runner.waitFor(status).dueAt ?? Infinity);
+    else if (phases.includes(status.phase))
+      await withoutBlocking(run, `stopping the ${textOf(status)}`, async () => {
+        await endHooks(run.services, run.release, [status], why);
+        const skipped = { ...status, state: 'Skipped', completedAt: runner.now, message: why } as const;
+        runner.record = withHook(runner.record, skipped);
+      });
+  }
+  for (const phase of ['preSync', 'postSync'] as const)
+    await withoutBlocking(run, `deleting the ${phase} hooks`, () => runner.deleteSpent(phase));
+  return dueAt;
+}
+
+/** An error must not block the way back, so the step is then taken by a later reconcile. */
+async function withoutBlocking(run: ReleaseRun, what: string, step: () => Promise<void>): Promise<void> {
+  try {
+    await step();
+  } catch (error) {
+    run.signal.throwIfAborted();
+    run.services.log.warn({ release: storeKey(run.release), err: error }, `${what} failed`);
+  }
+}
