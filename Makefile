@@ -14,7 +14,7 @@ TIMED_TESTS = $(sort test/integration/tenants $(call tests-naming,expectWithin))
 DEMO_FLAGS = $(if $(PINNED),,--conda)
 BENCHMARKS := $(shell sed -n 's/^\(bench-[a-z-]*\):.*/\1/p' $(firstword $(MAKEFILE_LIST)))
 
-.PHONY: help install demo demo-fleet test test-all test-rest test-long test-node test-charts test-peers check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry sops debian tools image chart release generate pictures links bench $(BENCHMARKS) leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-all test-rest test-long test-kind test-node test-charts test-peers audit check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry sops debian tools image chart release generate pictures links bench $(BENCHMARKS) leader-kills watch-cuts clean
 
 help:
 	@sed -n -e 's/^#: \(.*\)/\1:/p' -e 's/^\([a-z-]*\):.*## /  make \1~/p' $(firstword $(MAKEFILE_LIST)) | tr '~' '\t' | expand -t 28 | \
@@ -47,6 +47,9 @@ test-rest: install build controlplane ## what make test-all adds to make test
 test-long: install build controlplane sops ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)
 	@CONVOY_TEST_LONG=1 CONVOY_TEST_RESUME=$(RESUME) CONVOY_TEST_REPEAT=$(or $(REPEAT),1) node test/run/main.ts $(TESTS)
 
+test-kind: ## the tour with real pods, on a kind cluster that it creates and deletes; needs docker, kind and kubectl
+	@PATH='$(MACHINE_PATH)' test/kind/run.sh
+
 test-node: install build kubernetes registry tools sops ## Convoy on a real kubelet, in a virtual machine (RECORD=1 records the statuses of its pods again)
 	@node test/node/disk.ts
 	@CONVOY_TEST_NODE=1 node test/run/main.ts $(or $(TESTS),test/node)
@@ -61,6 +64,9 @@ test-peers: install build kubernetes tools ## handovers from the real Flux and A
 
 check: install ## types, lint, format, dependency direction, dead code, generated files
 	@$(MAKE) --no-print-directory --keep-going --jobs=2 --output-sync $(CHECKS:%=check-%)
+
+audit: install ## known vulnerabilities of the npm packages that are shipped, which needs the internet
+	@node tools/release/audit.ts
 
 # What each runs stands in package.json. Its two lines are what .ci/run counts.
 $(CHECKS:%=check-%): check-%: install

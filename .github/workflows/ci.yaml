@@ -49,3 +49,17 @@ jobs:
         if: github.event_name == 'schedule'
       - run: make bench-limits
         if: github.event_name == 'schedule'
+
+  kind:
+    runs-on: ubuntu-latest
+    # Most of the time goes into the image, whose programs are built from source.
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - uses: helm/kind-action@v1
+        with:
+          install_only: true
+      - run: make test-kind

@@ -1,7 +1,7 @@
 import colors from 'picocolors';
 import type { Stage } from './run.ts';
 
-const INVALID = 'test/demo/invalid-release.yaml';
+const INVALID = 'manifests/examples/invalid.yaml';
 const MUTATION = {
   type: 'syncWave',
   target: { name: 'database' },

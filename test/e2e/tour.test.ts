@@ -1,36 +1,42 @@
-// Convoy in a few minutes of reading: what it does for a user, on a real API server with simulated pods.
-import { beforeAll, describe, expect, test } from 'vitest';
+// Convoy in a few minutes of reading: what it does for a user. It passes with simulated pods and with real ones.
+import { describe, expect, test } from 'vitest';
 import { API_VERSION } from '../../api/group.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import { Releases } from '../integration/controller/fixture.ts';
 import { useConvoy } from '../integration/plugin/plugin.ts';
-import { release, useAdmission } from '../integration/webhook/fixture.ts';
+import { release } from '../integration/webhook/fixture.ts';
 import { configMapYaml } from '../support/releases.ts';
-import { UsedController } from '../support/useController.ts';
-import { configMapIn, deploymentIn, type Fate, sourceOf } from '../support/wavedObjects.ts';
-import { ControllerProcess } from '../support/controllerProcess.ts';
-import { CONTROLLER_USER } from '../../engine/admission/registration.ts';
+import { configMapIn, sourceOf } from '../support/wavedObjects.ts';
+import { useTourCluster } from './tourCluster.ts';
 
-const admission = useAdmission();
+const admission = useTourCluster();
 const { cluster } = admission;
-// The webhooks know the controller by its user name.
-const controller = new UsedController(async () =>
-  ControllerProcess.start(await cluster.kubeconfigFor(CONTROLLER_USER, ['system:masters']), [
-    '--act-as-controller',
-  ]),
-);
-beforeAll(() => controller.start());
-const releases = new Releases(cluster, () => admission.namespace, controller);
+const releases = new Releases(cluster, () => admission.namespace);
 const convoy = (line: string) => useConvoy(cluster)([...line.split(' '), '-n', releases.namespace]);
 const create = (kind: string, name: string, spec: object) =>
   admission.apply({ apiVersion: API_VERSION, kind, metadata: { name }, spec });
 
-/** A database, and a ConfigMap that waits until the database is healthy. */
-function shop(front: string, fate: Fate = {}): string {
+/** An API, and a ConfigMap that waits until the API is healthy. A held pod does not start before `startPod`. */
+function shop(front: string, { isHeld = false } = {}): string {
+  const labels = { app: 'api' };
+  const pod = {
+    containers: [{ name: 'main', image: 'ghcr.io/stefanprodan/podinfo:6.7.1' }],
+    ...(isHeld && { schedulingGates: [{ name: 'example.com/tour' }] }),
+  };
+  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } };
   return sourceOf(
-    deploymentIn({ wave: 0 }, 'database', fate),
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'api' }, spec },
     configMapIn({ wave: 1, strategy: 'waitForHealthy' }, front),
   );
+}
+
+async function startPod(): Promise<void> {
+  const pods = `/api/v1/namespaces/${releases.namespace}/pods`;
+  const { metadata } = await cluster.api.waitFor(
+    pods,
+    (pod) => 'schedulingGates' in (pod['spec'] as object) && !('deletionTimestamp' in pod.metadata),
+  );
+  await cluster.api.must('PATCH', `${pods}/${metadata.name}`, { spec: { schedulingGates: null } });
 }
 
 const CAREFUL: Omit<ReleaseSpec, 'source'> = {
@@ -41,12 +47,12 @@ const CAREFUL: Omit<ReleaseSpec, 'source'> = {
 
 describe('A Release', () => {
   test('applies a wave when the one before is healthy, and waves status shows the wait', async () => {
-    await releases.create({ ...CAREFUL, source: { inline: shop('front', { fail: 'crash' }) } });
+    await releases.create({ ...CAREFUL, source: { inline: shop('front', { isHeld: true }) } });
     await releases.ready('WaitingForWaveHealth');
     expect(await releases.dataOf('front')).toBeUndefined();
     expect((await convoy('waves status app')).stdout).toContain('waiting for wave 0');
 
-    await releases.healPod();
+    await startPod();
     await releases.ready('Applied');
     expect(await releases.dataOf('front')).toEqual({ wave: '1' });
   });
@@ -54,12 +60,13 @@ describe('A Release', () => {
   test('takes back a version that is not healthy in time, and tries it again after sync --force', async () => {
     await releases.create({ ...CAREFUL, source: { inline: shop('front-1') } });
     await releases.ready('Applied');
-    await releases.inlineWithin('1s', shop('front-2', { delay: '5s' }).replace('main:1', 'main:2'));
+    await releases.inlineWithin('1s', shop('front-2', { isHeld: true }));
     await releases.ready('RolledBack');
-    expect((await releases.listed()).toSorted()).toEqual(['database', 'front-1']);
+    expect((await releases.listed()).toSorted()).toEqual(['api', 'front-1']);
 
     await releases.patch({ spec: { healthAssessment: { deadline: '1h' } } });
-    expect(await convoy('release sync app --force --wait')).toMatchObject({ code: 0 });
+    const [answer] = await Promise.all([convoy('release sync app --force --wait'), startPod()]);
+    expect(answer).toMatchObject({ code: 0 });
     expect(await releases.dataOf('front-2')).toEqual({ wave: '1' });
   });
 
@@ -83,8 +90,7 @@ describe('The webhooks', () => {
 
   test('record who has requested a sync', async () => {
     await releases.create({ source: { inline: configMapYaml('web') } });
-    const kubeconfig = await cluster.kubeconfigFor('alice', ['system:masters']);
-    await useConvoy(cluster)(['release', 'sync', 'app', '-n', releases.namespace], { kubeconfig });
+    await convoy('release sync app --as alice --as-group system:masters');
     expect((await releases.get()).metadata.annotations).toMatchObject({
       'convoy.kumodo.io/sync-requested-by': 'alice',
     });

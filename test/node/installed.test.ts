@@ -1,10 +1,13 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { UPDATE_POLICY } from '../../api/annotations.ts';
 import type { Release, ReleaseSpec } from '../../api/release.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
 import { WAIT_LIMIT_MS } from '../controlplane/limits.ts';
+import { tied } from '../controlplane/processes.ts';
 import { Releases, rolloutIs } from '../integration/controller/fixture.ts';
 import { useConvoy } from '../integration/plugin/plugin.ts';
 import { packedImage } from '../kubelet/image.ts';
@@ -74,6 +77,16 @@ async function restarts(): Promise<number[]> {
 }
 
 const CHART = 'apiVersion: v2\nname: shop\nversion: 1.0.0\n';
+
+test('The tour passes, as `make test-kind` runs it', async () => {
+  const { kubeconfigPath, binDir } = node().plane;
+  const { CONVOY_TEST_NODE: _, CONVOY_TEST_REPORT: __, ...inherited } = process.env;
+  const PATH = `${binDir}${delimiter}${process.env['PATH'] ?? ''}`;
+  const env = { ...inherited, PATH, CONVOY_TEST_KUBECONFIG: kubeconfigPath };
+  const command = tied(process.execPath, ['test/run/main.ts', 'test/e2e/tour.test.ts']);
+  const [code] = (await once(spawn(...command, { env, stdio: 'inherit' }), 'close')) as [number];
+  expect(code).toBe(0);
+});
 
 test('The tutorial works, from the first apply to the rollback', async () => {
   const page = await readFile(new URL('../../docs/guides/first-release.md', import.meta.url), 'utf8');
