@@ -65,7 +65,7 @@ test(
     await releases.inline(sourceOf(web({ fail: 'crash' }), DATA, claimOf('new')));
     await releases.until(({ status }) => status?.history?.length === 2);
     await releases.suspend();
-    await releases.inline(sourceOf(web({ fail: 'crash' })));
+    await releases.inline(sourceOf(web({ delay: '0s' })));
     const { stdout } = await command('release', 'diff', 'app', '-o', 'json');
     expect(JSON.parse(stdout)).toMatchObject({
       items: [
