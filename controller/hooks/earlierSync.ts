@@ -3,7 +3,7 @@ import { storeKey } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { podsOf } from '../../apply/live/pods.ts';
 import { hookKey } from '../../engine/hooks/chartHook.ts';
-import { isRunning, isStuck, mayFinish } from '../../engine/hooks/running.ts';
+import { isRunning, isStuck, mayFinish, type Successor } from '../../engine/hooks/running.ts';
 import { withHook } from '../../engine/hooks/sync.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 import type { Halt } from '../base/halt.ts';
@@ -58,13 +58,13 @@ export async function removeJobs(run: ReleaseRun, runner: HookRunner, why: strin
 export async function leaveBehind(
   run: ReleaseRun,
   runner: HookRunner,
-  phases: readonly HookStatus['phase'][],
+  { phases, successor }: { phases: readonly HookStatus['phase'][]; successor: Successor },
   why: string,
 ): Promise<number> {
   runner.skip(phases, why);
   let dueAt = Infinity;
   for (const status of runner.record.hooks.filter(({ state }) => state === 'Running')) {
-    if (mayFinish(status, 'GoingBack')) dueAt = Math.min(dueAt, runner.waitFor(status).dueAt ?? Infinity);
+    if (mayFinish(status, successor)) dueAt = Math.min(dueAt, runner.waitFor(status).dueAt ?? Infinity);
     else if (phases.includes(status.phase))
       await withoutBlocking(run, `stopping the ${textOf(status)}`, async () => {
         await endHooks(run.services, run.release, [status], why);

@@ -134,7 +134,7 @@ export class LifecycleHooks {
   /** Starts the record of a new sync, or continues that of the last one. @throws Halt `WaitingForHook`, `RenderFailed` */
   async begin({ isForced = false } = {}): Promise<void> {
     if (this.#isForcedPin) {
-      await this.#leaveForPin();
+      await this.#leaveForPin(isForced);
       return;
     }
     const problems = hookProblems(this.#run.release, this.#current.plan);
@@ -175,10 +175,10 @@ export class LifecycleHooks {
     throw awaitEnd(this.#run, this.#runner, spared);
   }
 
-  async #leaveForPin(): Promise<void> {
-    if (this.record.hooks.some(({ state }) => state === 'Pending' || state === 'Running'))
-      this.#runner.record = abandoned(this.record);
-    this.#requeueAt = await leaveBehind(this.#run, this.#runner, ALL_PHASES, 'a forced pin runs no hooks');
+  async #leaveForPin(isForced: boolean): Promise<void> {
+    this.#runner.record = abandoned(this.record);
+    const how = { phases: ALL_PHASES, successor: isForced ? 'Force' : 'GoingBack' } as const;
+    this.#requeueAt = await leaveBehind(this.#run, this.#runner, how, 'a forced pin runs no hooks');
   }
 
   /** Whether the sync has hooks before or after its apply, and none of them has started. */
@@ -312,8 +312,8 @@ export class LifecycleHooks {
 
   /** Another render is applied instead of this one. */
   async rolledBack(): Promise<void> {
-    const why = 'the render was rolled back';
-    const dueAt = await leaveBehind(this.#run, this.#runner, ['preSync', 'postSync'], why);
+    const how = { phases: ['preSync', 'postSync'], successor: 'GoingBack' } as const;
+    const dueAt = await leaveBehind(this.#run, this.#runner, how, 'the render was rolled back');
     this.#requeueAt = Math.min(this.#requeueAt, dueAt);
     await this.continueFailed();
     if (!isFailing(this.record)) this.#runner.record = skipFailureHooks(this.record, 'rolledBack');

@@ -1,6 +1,7 @@
 import type { Stranded } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { hooksOf, isRollbackPhase } from '../../engine/hooks/hook.ts';
+import { isRunning, mayFinish } from '../../engine/hooks/running.ts';
 import type { HookRecord } from '../../engine/hooks/sync.ts';
 import { isDiscredited } from '../../engine/rollout/probation.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
@@ -46,9 +47,11 @@ export async function settleStranded(
   found: Found,
 ): Promise<Found | undefined> {
   const { services, stored, release } = run;
-  if (!judgesStranded(release) || found.stop?.reason === 'WaitingForHook') return undefined;
+  if (!judgesStranded(release)) return undefined;
   const { stranded: known } = statusOf(stored.release, found, services.now());
   if (known === undefined || known.renderRef === wanted?.rendered.renderRef) return undefined;
+  const awaitsHook = found.stop?.reason === 'WaitingForHook';
+  if (awaitsHook && !runsOnlyTests(found.hooks, known)) return undefined;
   const message = (known.message ?? '').replace(new RegExp(`^${HELD_UP}.*\n`), '');
   let done: Settled = { stranded: { ...known, message }, healthy: undefined, isOfEarlier: true };
   try {
@@ -63,10 +66,20 @@ export async function settleStranded(
       await hooks.observe();
       done.hooks = hooks.record;
     }
-    awaitHooks(found.hooks ?? hooks.record);
+    if (!awaitsHook) awaitHooks(found.hooks ?? hooks.record);
     const postSync = (): PostSyncVerdict => (known.hasPassedHooks === true ? undefined : hooks.verdict);
     if (!isTakenBack(known))
-      done = merged(done, await judge(run, { ...version, postSync }, done.stranded, wanted === undefined));
+      done = merged(
+        done,
+        await judge(run, { ...version, postSync }, done.stranded, {
+          hasNoRender: wanted === undefined,
+          isTested: awaitsHook,
+        }),
+      );
+    if (isTakenBack(done.stranded) && awaitsHook) {
+      await hooks.rolledBack();
+      done = merged(done, { hooks: hooks.record, requeueAt: services.now().getTime() });
+    }
     if (isTakenBack(done.stranded)) done = merged(done, await goBack(run, version, { ...found, ...done }));
   } catch (error) {
     run.signal.throwIfAborted();
@@ -97,6 +110,13 @@ async function withoutStop(
   };
 }
 
+/** Whether the wanted version waits only for postSync hooks of the stranded one, which its rollback stops. */
+function runsOnlyTests(record: HookRecord | undefined, { renderRef }: Stranded): boolean {
+  const running = record?.hooks.filter(isRunning) ?? [];
+  const isOwn = record?.sync?.renderRef === renderRef && record.sync.ended !== true;
+  return isOwn && running.length > 0 && !running.some((hook) => mayFinish(hook, 'GoingBack'));
+}
+
 /** @throws Halt while a hook may be changing the objects or their data */
 function awaitHooks(record: HookRecord | undefined): void {
   const hook = record?.hooks.find(({ state, phase }) => state === 'Running' && phase !== 'syncFailed');
@@ -104,12 +124,12 @@ function awaitHooks(record: HookRecord | undefined): void {
     throw new Halt(`${textOf(hook)} is running`, { reason: 'WaitingForHook', resume: 'event' });
 }
 
-/** Reads the health of the version, and decides by the same rules as for any rollout. */
+/** Reads the health of the version, and decides by the same rules as for any rollout. @param isTested a postSync hook of it runs */
 async function judge(
   given: ReleaseRun,
   version: CurrentRender,
   stranded: Stranded,
-  hasNoRender: boolean,
+  { hasNoRender, isTested }: { hasNoRender: boolean; isTested: boolean },
 ): Promise<Settled> {
   const { renderRef, revision, since } = stranded;
   const before = readRollout(stranded);
@@ -126,7 +146,9 @@ async function judge(
   const [now, deadlineMs = Infinity] = [services.now().getTime(), deadlineMsOf(release)];
   // Nothing completes it, but a short outage of the source must not cost a version that is healthy so far.
   const givenUpAt =
-    ofHooks === 'pending' && health?.isPaused !== true ? Date.parse(since) + deadlineMs : Infinity;
+    ofHooks === 'pending' && !isTested && health?.isPaused !== true
+      ? Date.parse(since) + deadlineMs
+      : Infinity;
   const left = isWhole ? 'its postSync hooks have not passed' : 'not all of its objects were applied';
   const isReopened = current.crashing !== undefined && before.state === 'Succeeded';
   const { rollout = before } = await decide(

@@ -1,6 +1,7 @@
 import { DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release, ReleaseSpec } from '../../api/release.ts';
+import { isOfArgo } from '../hooks/argoHooks.ts';
 import type { RenderLimits } from '../objects/limits.ts';
 import { annotationNameWarnings } from './annotationNames.ts';
 import { localRuleProblems, localRuleWarnings } from './healthRules.ts';
@@ -60,8 +61,8 @@ function postSyncWarnings(spec: ReleaseSpec): string[] {
   const { postSync = [], postSyncAfter } = spec.lifecycleHooks ?? {};
   if (postSyncAfter === 'Healthy' && spec.healthAssessment === undefined)
     return ['spec.lifecycleHooks.postSyncAfter has no effect: set spec.healthAssessment'];
-  // The hooks of a chart wait for health anyway.
-  const mayHaveOwn = postSync.length > 0 || contentTypeOf(spec) !== 'helm';
+  // The hooks of a chart and of Argo CD wait for health anyway.
+  const mayHaveOwn = postSync.length > 0 || (contentTypeOf(spec) !== 'helm' && !isOfArgo(spec));
   if (spec.failurePolicy?.postSync !== 'FailRollout' || postSyncAfter !== undefined || !mayHaveOwn) return [];
   return [
     'spec.failurePolicy.postSync: lifecycle hooks start before the new pods are ready, so they may test the previous version: ' +

@@ -71,6 +71,7 @@ test(
       items: [
         { object: { name: 'data' }, action: 'leave' },
         { object: { name: 'new' }, action: 'delete' },
+        { object: { name: 'web' }, action: 'change' },
       ],
     });
 

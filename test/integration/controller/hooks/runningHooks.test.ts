@@ -153,6 +153,67 @@ test('With postSyncAfter: Healthy, the test starts when the pods are ready, and 
   expect(back.status?.history?.map(({ unproven }) => unproven)).toEqual([true, undefined]);
 });
 
+/** Version 1 is healthy, the deciding test of version 2 runs, and version 3 waits for it. */
+async function whileTestIsAwaited(second: string, failurePolicy = {}): Promise<void> {
+  await releases.create({
+    source: { inline: web('1') },
+    healthAssessment: { deadline: '1h' },
+    failurePolicy: { ...SMOKE.failurePolicy, ...failurePolicy },
+  });
+  await releases.ready('Applied');
+  await releases.patch({ spec: { source: { inline: second }, lifecycleHooks: { postSync: held() } } });
+  await untilJobExists(releases, 'work');
+  await releases.inline(documents(web('3'), store('crash')));
+  await untilAwaited();
+}
+
+test(
+  'A version that passes its test while the next one waits is the one to go back to',
+  LONG_ONLY,
+  async () => {
+    await whileTestIsAwaited(web('2'));
+    await releases.healPod();
+    await releases.until(({ status }) => status?.history?.length === 3);
+    await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
+    await releases.until(rolloutIs('RolledBack'));
+    expect(await releases.dataOf('web')).toEqual({ key: '2' });
+  },
+);
+
+test(
+  'With stranded: RollBack, a hanging test does not keep its crashing version running',
+  LONG_ONLY,
+  async () => {
+    await whileTestIsAwaited(documents(web('2'), store('crash')), { stranded: 'RollBack' });
+    await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
+    await releases.event('Normal', 'HookEnded', 'the render was rolled back');
+    const { status } = await releases.until((release) => release.status?.history?.length === 3);
+    expect(status?.lastHealthy?.renderRef).toBe(status?.history?.at(-1)?.renderRef);
+  },
+);
+
+test(
+  'After a forced pin, a plain pin to the version that it has left runs the hooks again',
+  LONG_ONLY,
+  async () => {
+    await releases.create({ source: { inline: web('1') } });
+    await releases.ready('Applied');
+    await push('2', { preSync: [hook('work')] });
+    const { job } = hookNamed(await releases.ready('Applied'), 'work');
+    await ends(0, rollback('--force'));
+    await ends(0, rollback('--to', '2'));
+    expect(hookNamed(await releases.get(), 'work').job).not.toBe(job);
+  },
+);
+
+test('A forced sync stops the migration that runs beside a forced pin', LONG_ONLY, async () => {
+  const job = await whileHookRuns({ preSync: held() });
+  await ends(0, rollback('--to', '1', '--force'));
+  await releases.requestSync('now', { force: true });
+  await releases.untilGone('job', job);
+  expect(await releases.dataOf('web')).toEqual({ key: '1' });
+});
+
 test('A Job with an unknown phase does not run', LONG_ONLY, async () => {
   const metadata = { name: 'restore', annotations: { 'convoy.kumodo.io/hook': 'SyncFail' } };
   const job = sourceOf({ apiVersion: 'batch/v1', kind: 'Job', metadata, spec: hook('restore').job });

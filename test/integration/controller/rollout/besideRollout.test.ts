@@ -183,6 +183,9 @@ test('A volume is not pruned while the new pods are not healthy', async () => {
   expect((await found())?.metadata).toSatisfy((metadata: object) => !('deletionTimestamp' in metadata));
 
   await releases.healPod();
+  await releases.until(({ status }) => status?.rollout?.state === 'Succeeded');
+  // The prune waits for the probation, which ends at the deadline.
+  await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
   await expect.poll(found).toBeUndefined();
 });
 

@@ -157,5 +157,9 @@ test.each(INCIDENTS)('With the policy %s, the reports are true after each of %j'
     );
   }
 
+  // The next version would wait for a slow hook.
+  await releases.inline('kind: [');
+  await incident.observed();
+  await kubectl('delete', 'jobs', '--all');
   await incident.end();
 });

@@ -169,9 +169,12 @@ test.for([
       `{apiVersion: v1, kind: Namespace, metadata: {name: ${releases.namespace}, labels: {pod-security.kubernetes.io/enforce: ${isOpen ? 'privileged' : 'restricted'}}}}\n`,
     object: '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a}]}}\n',
   },
-])('A version can loosen a $rule and use that', async ({ of, object }) => {
+])('A version can loosen a $rule and use that', async ({ rule, of, object }) => {
   await releases.create({ source: { inline: of(false) } });
   await releases.ready('Applied');
+  // Kubernetes enforces a quota once its controller has written the status.
+  if (rule === 'ResourceQuota')
+    await expect.poll(() => releases.find('resourcequotas/a')).toHaveProperty('status.used');
   await releases.inline(documents(of(false), object));
   await releases.until(({ status }) => status?.lastAttempted?.failure?.stage === 'DryRun');
   await releases.inline(documents(of(true), object));

@@ -207,7 +207,8 @@ test.each([
   ['DryRunFailed', 'its postSync hooks have not passed'],
 ] as const)('With %s, a healthy version goes back because %s', LONG_ONLY, async (obstacle, why) => {
   await install({ stranded: 'RollBack', postSync: 'FailRollout' });
-  await releases.inline(documents(sourceOf(web(2)), hookYaml('check', 'postSync', { delay: '1h' })));
+  const fate = obstacle === 'RenderFailed' ? { delay: '1h' } : ({ fail: 'image-pull' } as const);
+  await releases.inline(documents(sourceOf(web(2)), hookYaml('check', 'postSync', fate)));
   await releases.until(
     (release) =>
       release.status?.hooks?.[0]?.uid !== undefined && condition(release, 'Healthy')?.status === 'True',
@@ -217,7 +218,7 @@ test.each([
   await deadline('1ms');
   const held = await releases.ready(obstacle);
   if (obstacle === 'RenderFailed') expect(condition(held, 'Healthy')?.status).toBe('Unknown');
-  // A new render ends the hook. Without one, the rollback waits for it.
+  // A new render ends a hook that cannot start. Without one, the rollback waits for it.
   expect(await running()).toBe(obstacle === 'RenderFailed' ? 2 : 1);
 
   await releases.cluster.kubectl('delete', 'jobs', '--all', '-n', releases.namespace);

@@ -12,6 +12,7 @@ test.each([
     'may test the previous version',
   ],
   [{ ...DECIDES, ...CHART }, undefined],
+  [{ ...DECIDES, content: { compatibility: ['ArgoCD'] } }, undefined],
   [{ ...DECIDES, lifecycleHooks: { postSyncAfter: 'Healthy' } }, undefined],
   [{ ...DECIDES, lifecycleHooks: { postSyncAfter: 'Applied' } }, undefined],
   [{ lifecycleHooks: { postSyncAfter: 'Healthy' } }, 'has no effect'],

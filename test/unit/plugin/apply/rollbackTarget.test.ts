@@ -22,7 +22,7 @@ function releaseWith(
     metadata: { name: 'shop', namespace: 'apps', annotations: pin && { [ROLLBACK_PIN]: String(pin.number) } },
     spec: { pin: pin && { renderRef: pin.renderRef } },
     status: { history: history.toReversed(), pin: taken, ...status },
-  } as Release;
+  } as unknown as Release;
 }
 
 const A = { lastHealthy: record('a') };
