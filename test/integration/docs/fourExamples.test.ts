@@ -55,7 +55,6 @@ test('An object gets its wave from the mutating webhook', async () => {
 
 test('The validating webhook rejects an invalid Release', async () => {
   // A page does not wrap a long line as a terminal does.
-  const print = async () =>
-    (await run('invalid.yaml', 1)).replaceAll(/(?<=^|\n)(?=.{121})(.{1,120}) /g, '$1\n');
+  const print = async () => (await run('invalid.yaml', 1)).replaceAll(/(?=.{121})(.{1,120}) /g, '$1\n');
   await expectRecorded('examples/rejected', print);
 });
