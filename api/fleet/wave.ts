@@ -41,7 +41,7 @@ const member = object('One member.', {
   ...traffic,
   wasFailing: levels('The values from Prometheus that failed already when its update began.'),
   early: optional(
-    object('It has a version that never completed. If that breaks it, it comes right after the canary.', {
+    object('Only in rollouts of format 6 and earlier. It has no effect.', {
       approval: optional(string('The name of the wave whose approval it needed for that version.', 63)),
       hasFailed: optional(boolean('Whether it was seen failing with that version.')),
     }),
@@ -61,13 +61,17 @@ const member = object('One member.', {
   ),
   failedIn: optional(integer('The attempt in which it was last seen failing, if it has not passed since.')),
   failedSignal: optional(
-    string('The signal of the Fleet that it has failed, if it has not passed since.', 63),
+    string('A signal that it has failed with the version, if it has not passed since.', 63),
   ),
   lapse: optional(
-    object('In the canary: when it last passed again after it had got worse.', {
-      attempt: integer('The attempt in which it failed.'),
-      wave: integer('The current wave when it passed again.'),
-    }),
+    object(
+      'In the canary: when it last passed again after it had got worse, until it has passed a whole soak.',
+      {
+        attempt: integer('The attempt in which it failed.'),
+        wave: integer('The current wave when it passed again.'),
+        clock: optional(number('Reading of the clock of the rollout when it passed again.')),
+      },
+    ),
   ),
   laterIn: optional(
     integer('The attempt in which it has joined with a later version. That one does not update it.'),

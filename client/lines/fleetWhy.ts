@@ -10,7 +10,7 @@ export function failingText(
   { member, region, signal, value, baseline, why }: Failing,
   signals: readonly Signal[],
 ): string {
-  const rule = signals.find(({ name }) => name === signal)?.rule;
+  const { rule, needsSeries } = signals.find(({ name }) => name === signal) ?? {};
   const place = region === undefined ? member : `${member} in ${region}`;
   if (why !== undefined) return `${place}: ${why}`;
   if (signal === 'version' && rule === undefined) return `${place}: it does not run the version any more`;
@@ -19,7 +19,7 @@ export function failingText(
   if (value === undefined)
     return rule === undefined
       ? `${place}: it has not reported in time`
-      : `${place}: there is no data for ${signal}`;
+      : `${place}: there is no data for ${signal}${needsSeries === true ? '. If no series means 0, set absent: Zero' : ''}`;
   const before = baseline === undefined ? '' : `, was ${baseline} before the update`;
   const shown = Math.abs(value) === Number.MAX_VALUE ? 'is infinite' : value;
   return `${place}: ${signal} ${shown}${before}; ${rule ?? 'it must pass again'}`;

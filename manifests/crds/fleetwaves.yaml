@@ -142,7 +142,7 @@ spec:
                           hasFailed:
                             type: boolean
                             description: Whether it was seen failing with that version.
-                        description: It has a version that never completed. If that breaks it, it comes right after the canary.
+                        description: Only in rollouts of format 6 and earlier. It has no effect.
                       kept:
                         type: object
                         properties:
@@ -198,7 +198,7 @@ spec:
                         maximum: 9007199254740991
                       failedSignal:
                         type: string
-                        description: The signal of the Fleet that it has failed, if it has not passed since.
+                        description: A signal that it has failed with the version, if it has not passed since.
                         maxLength: 63
                       lapse:
                         type: object
@@ -218,7 +218,10 @@ spec:
                             format: int64
                             minimum: 0
                             maximum: 9007199254740991
-                        description: "In the canary: when it last passed again after it had got worse."
+                          clock:
+                            type: number
+                            description: Reading of the clock of the rollout when it passed again.
+                        description: "In the canary: when it last passed again after it had got worse, until it has passed a whole soak."
                       laterIn:
                         type: integer
                         description: The attempt in which it has joined with a later version. That one does not update it.

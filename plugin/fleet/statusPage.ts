@@ -66,8 +66,10 @@ function verdict(
 /** When a wait ends, to follow its message. */
 export function endText(waiting: FleetRolloutStatus['waiting'], now: Date): string {
   if (waiting?.until === undefined) return '';
-  const left = span(Math.max(0, Date.parse(waiting.until) - now.getTime()));
-  if (waiting.for === 'Soak') return ` (${left} left)`;
+  const leftMs = Date.parse(waiting.until) - now.getTime();
+  const left = span(Math.max(0, leftMs));
+  // A soak whose time is over may still wait for members that start.
+  if (waiting.for === 'Soak') return leftMs > 0 ? ` (${left} left)` : '';
   return waiting.for === 'Window' || waiting.for === 'Requirement'
     ? ` (until ${waiting.until}, in ${left})`
     : ` (it pauses in ${left} otherwise)`;

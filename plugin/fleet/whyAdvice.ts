@@ -90,7 +90,7 @@ export function commands(state: FleetState, { spec, status = {} }: FleetRollout,
   if (status.state === 'Completed') {
     // The version before may be the bad one that this rollout has left.
     const before = completedVersions.find((one) => one !== spec.version && !isLater(one, spec.version));
-    return downIn(state) > 0 ? set('Go back', before) : [];
+    return downIn(state) > 0 && !spec.completedBefore ? set('Go back', before) : [];
   }
   // The page of its set has the commands for each held application.
   const isOfSet = state.fleet.metadata.ownerReferences?.some(({ kind }) => kind === 'ReleaseSet') === true;

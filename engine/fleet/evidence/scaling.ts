@@ -19,7 +19,7 @@ export function withScalingMembers(
     const [{ member }, scaling] = [update, scalingOf(update)];
     if (member === undefined || scaling === undefined || upMs - scaling.sinceMs >= MAX_START_MS)
       return update;
-    return { ...update, member: asBefore(member, scaling.from) };
+    return { ...update, member: { ...asBefore(member, scaling.from), scalingMs: upMs - scaling.sinceMs } };
   });
 }
 
@@ -36,6 +36,5 @@ function asBefore(member: Member, { isHealthy, running, pods, isEmpty, sample: e
     pods: member.pods === 'Old' ? pods : member.pods,
     isEmpty,
     sample,
-    isScaling: true,
   };
 }

@@ -21,6 +21,8 @@ export interface Signal extends Pick<FleetSignal, 'name' | 'min' | 'max' | 'tole
   needsTraffic?: boolean;
   /** Its value is the last answer of Prometheus. */
   isQueried?: boolean;
+  /** It is queried without `absent: Zero`. */
+  needsSeries?: boolean;
   onBreach?: FleetSignal['onBreach'];
   /** Whether it is one of `spec.gate.signals`. */
   isOwn?: boolean;
@@ -119,6 +121,7 @@ function ownSignal(signal: FleetSignal): Signal {
     isShared: signal.prometheus?.scope === 'Fleet',
     needsTraffic: signal.prometheus?.traffic !== undefined,
     isQueried: signal.prometheus !== undefined,
+    needsSeries: signal.prometheus !== undefined && signal.prometheus.absent !== 'Zero',
     isCounter: signal.type === 'Counter',
     of: ({ values, sample }) => (key === undefined ? values[name] : sample && inReport(sample.report)),
     ...(field?.isCounter === true && { inReport }),

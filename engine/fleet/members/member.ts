@@ -43,8 +43,8 @@ export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'
   attempt: string | undefined;
   /** See bringsItsVersion. */
   hasOwnVersion: boolean;
-  /** Only in the gate: its pods are being added or removed, and it is judged as it was before. */
-  isScaling?: boolean;
+  /** Only in the gate: for how long its pods are being added or removed. It is judged as it was before. */
+  scalingMs?: number;
   /** Undefined until the first report. */
   sample: Sample | undefined;
   /** Values of signals of the Fleet that are not read from pods, by name. */

@@ -26,25 +26,31 @@ export interface PlannedWave<M extends Placed = Member> {
 
 type WantedWave = NonNullable<FleetSpec['waves']>[number];
 
-/** The accounts that were the canary of an abandoned version, and their wave. */
-export interface FormerCanary extends Pick<PlannedWave, 'number' | 'name' | 'percent'> {
-  accounts: ReadonlySet<string>;
+/** The waves of an abandoned version. */
+export interface FormerPlan {
+  waves: readonly Pick<PlannedWave, 'name' | 'percent'>[];
+  waveOf: ReadonlyMap<string, number>;
+  /** `isLost`: all its members are deleted or left out. */
+  canary: { wave: number; isLost: boolean };
 }
 
 /**
  * Assigns the members to waves (docs/guides/fleet.md, "Waves"). The same members always give the same waves.
- * @param isFirst accounts that come first after the canary
+ * @param isFirst accounts that a set has chosen for its first wave
  */
 export function planWaves<M extends Placed>(
   { ownAccounts = [], canary, waves }: FleetSpec,
   members: readonly M[],
   isFirst: (account: Account<M>) => boolean,
-  former?: FormerCanary,
+  former?: FormerPlan,
 ): PlannedWave<M>[] {
   const own = new Set(ownAccounts);
   const accounts = accountsOf(members);
-  const wasCanary = ({ name }: Account<M>): boolean => former?.accounts.has(name) === true;
-  const others = accounts.filter(({ name }) => !own.has(name)).sort(inOrder(wasCanary, isFirst));
+  const rankOf = (one: Account<M>): number =>
+    former ? (former.waveOf.get(one.name) ?? Infinity) : Number(!isFirst(one));
+  const others = accounts
+    .filter(({ name }) => !own.has(name))
+    .sort((a, b) => rankOf(a) - rankOf(b) || byUsage(a, b));
   const planned: Omit<PlannedWave<M>, 'number'>[] = [
     {
       name: 'own accounts',
@@ -65,19 +71,70 @@ export function planWaves<M extends Placed>(
         ((selector !== undefined && hasAll(account, wave)) ||
           !guards.some((guard) => hasSome(account, guard))),
     );
-    const isAsBefore =
-      former?.number === index + 1 && former.name === nameOf(wave) && (former.percent ?? percent) === percent;
-    const again = isAsBefore && percent !== undefined ? open.filter(wasCanary) : [];
+    const size = Math.ceil(((percent ?? 100) * matching.length) / 100);
+    const before = former?.waves[index + 1];
+    const isAsBefore = before?.name === nameOf(wave) && (before.percent ?? percent) === percent;
+    const cut = wanted.findIndex((one, at) => at > index && one.approval !== undefined) + 1 || Infinity;
     const taken =
-      again.length > 0 ? again : open.slice(0, Math.ceil(((percent ?? 100) * matching.length) / 100));
+      former && isAsBefore && percent !== undefined
+        ? shareAsBefore(open, { number: index + 1, size, cut }, former)
+        : open.slice(0, size);
     for (const account of taken) left.delete(account);
     planned.push({ name: nameOf(wave), soak, ...defined({ approval, percent }), accounts: taken });
   }
   return planned.map((wave, number) => ({ number, ...wave }));
 }
 
+/**
+ * A wave with `percent` keeps its accounts, and takes none from behind an approval. A lost canary takes one if it has no other choice, since
+ * the whole next wave would become the canary.
+ * @param cut number of the next wave with an approval
+ */
+function shareAsBefore<M extends Placed>(
+  open: readonly Account<M>[],
+  { number, size, cut }: Record<'number' | 'size' | 'cut', number>,
+  { waveOf, canary }: FormerPlan,
+): Account<M>[] {
+  const kept = open.filter(({ name }) => waveOf.get(name) === number);
+  const others = open.filter(({ name }) => waveOf.get(name) !== number);
+  const free = others.filter(({ name }) => (waveOf.get(name) ?? 0) < cut);
+  if (number !== canary.wave) return [...kept, ...free.slice(0, Math.max(size - kept.length, 0))];
+  return canary.isLost ? [...kept, ...(free.length > 0 ? free.slice(0, size) : others.slice(0, 1))] : kept;
+}
+
+/**
+ * Lets accounts change places, if the same selectors match them and the same approvals come before them. The waves keep their sizes.
+ * @param claimOf `due`: the wave from which on it comes before all others
+ */
+export function reordered(
+  { waves = [] }: FleetSpec,
+  planned: readonly PlannedWave[],
+  claimOf: (account: Account) => { due: number; isFirst: boolean },
+): PlannedWave[] {
+  const groupOf = (account: Account, number: number): string =>
+    [
+      number === 0
+        ? 'own'
+        : planned.findLastIndex((one) => one.number <= number && one.approval !== undefined),
+      ...waves.flatMap((wave) => [hasSome(account, wave), hasAll(account, wave)]),
+    ].join();
+  const claims = planned.flatMap(({ number, accounts }) =>
+    accounts.map((account) => ({ account, group: groupOf(account, number), ...claimOf(account) })),
+  );
+  // The next one is at the end.
+  const queues = Map.groupBy(claims, ({ group }) => group);
+  return planned.map((wave) => {
+    const rank = ({ due, isFirst }: (typeof claims)[number]): number =>
+      due <= wave.number ? due : planned.length + Number(!isFirst);
+    for (const queue of queues.values())
+      queue.sort((a, b) => rank(b) - rank(a) || byUsage(b.account, a.account));
+    const accounts = wave.accounts.map((one) => queues.get(groupOf(one, wave.number))?.pop()?.account ?? one);
+    return { ...wave, accounts };
+  });
+}
+
 /** Its approval guards each account with a member that it selects. */
-function isGuard({ selector, approval }: WantedWave): boolean {
+export function isGuard({ selector, approval }: WantedWave): boolean {
   return selector !== undefined && approval !== undefined;
 }
 
@@ -117,7 +174,7 @@ export function wantedWaveOf(
   return number === 0 ? canary : wanted[number === count - 1 ? wanted.length - 1 : number - 1];
 }
 
-/** Whether a member needs the approval of a wave. With `percent`, later waves also have members that it selects. */
+/** Whether a member needs the approval of a wave. Those of later waves do if its selector matches them, or else for a new version. */
 export function isGuardedBy(
   spec: FleetSpec,
   rollout: FleetRollout,
@@ -126,7 +183,9 @@ export function isGuardedBy(
 ): boolean {
   if (wave <= number) return wave === number;
   const { selector } = wantedWaveOf(spec, number, rollout.spec.waves.length) ?? {};
-  return selector !== undefined && selects(selector, member.labels);
+  return selector === undefined
+    ? number > 0 && !rollout.spec.completedBefore
+    : selects(selector, member.labels);
 }
 
 /**
@@ -182,11 +241,7 @@ export function accountsOf<M extends Placed>(members: readonly M[]): Account<M>[
 }
 
 /** The busiest accounts are last. */
-function inOrder<M extends Placed>(...firsts: ((account: Account<M>) => boolean)[]) {
-  return (a: Account<M>, b: Account<M>): number =>
-    firsts.reduce((order, isFirst) => order || Number(isFirst(b)) - Number(isFirst(a)), 0) ||
-    a.usage - b.usage ||
-    compareText(a.name, b.name);
-}
+const byUsage = (a: Account<Placed>, b: Account<Placed>): number =>
+  a.usage - b.usage || compareText(a.name, b.name);
 
 const byKey = (a: Placed, b: Placed): number => compareText(a.key, b.key);

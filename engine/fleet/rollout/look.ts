@@ -3,7 +3,7 @@ import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import { areTooManyUnreachable, type Behind, haveTooManyFailed, leftBehind } from '../evidence/budget.ts';
-import { type Clock, later, stepMs } from '../members/clock.ts';
+import { type Clock, later, sinceMs, stepMs } from '../members/clock.ts';
 import { type Gate, judgeUpdates } from '../evidence/gate.ts';
 import { type Attempt, observeUpdates } from '../evidence/observe.ts';
 import type { Schedule } from '../evidence/schedule.ts';
@@ -51,7 +51,9 @@ export function lookAt(situation: Situation, rollout: FleetRollout): Look {
   const control = controlOf(accepted, { spec, memory, gating });
   const canary = isProven(rollout) || canaryOf(rollout).wave !== wave ? undefined : canaryOf(rollout);
   const waves = { canaryWave: canary?.wave, firstWave: canaryOf(rollout).wave };
-  const gate = judgeUpdates(accepted, rollout, { spec, memory, gating, control, ...waves });
+  const soakMs = parseDuration(rollout.spec.waves[soakingIn(status, accepted)]?.soak ?? '0s') ?? 0;
+  const time = { clock: passed, soakMs };
+  const gate = judgeUpdates(accepted, rollout, { spec, memory, gating, control, time, ...waves });
   const live = gate.updates.filter(isLive);
   const behind = leftBehind(live, spec, attempt);
   const hasGivenUp = observed.some((update, index) => isNewlyBehind(update, updates[index]));
@@ -112,9 +114,13 @@ export function isWatched({ rollout, status }: Look): boolean {
 }
 
 /** The wave whose soak counts now. While a wave waits, that is the last one that has updated members. */
-export function soakingWave({ status, schedule: { wave }, gate }: Look): number {
-  if (status.step !== 'Waiting') return wave;
-  return gate.updates.findLast((one) => one.wave < wave && one.record.state !== 'Waiting')?.wave ?? wave;
+export function soakingWave({ status, gate }: Look): number {
+  return soakingIn(status, gate.updates);
+}
+
+function soakingIn({ step, wave = 0 }: FleetRolloutStatus, updates: readonly Update[]): number {
+  if (step !== 'Waiting') return wave;
+  return updates.findLast((one) => one.wave < wave && one.record.state !== 'Waiting')?.wave ?? wave;
 }
 
 export function soakOf(look: Look): string {
@@ -123,6 +129,26 @@ export function soakOf(look: Look): string {
 
 export function soakMsOf(look: Look): number {
   return parseDuration(soakOf(look)) ?? 0;
+}
+
+/**
+ * Why a soak whose time is over cannot end yet. Until its new pods have started, a member proves nothing, and one that had none may be down.
+ * Those that wake up later do not count, or a large Fleet would never go on.
+ */
+export function whoStarts(
+  look: Look,
+  provers: readonly LiveUpdate[],
+  soakMs = soakMsOf(look),
+): string | undefined {
+  const { live, gate, clock } = look;
+  const overMs = Math.min(sinceMs(clock, clock.healthyFrom) - soakMs, sinceMs(clock, clock.deadlineFrom));
+  const waking = live.filter(
+    ({ record, member: { isEmpty, scalingMs = -Infinity } }) =>
+      record.attempt !== undefined && isEmpty && scalingMs >= overMs,
+  );
+  const areAll = provers.every(({ member }) => member.scalingMs !== undefined);
+  const [first] = waking.length > gate.maxFailing ? waking : areAll ? provers : [];
+  return first && `the new pods of ${first.member.key} must get ready`;
 }
 
 /** True if this controller has just started and has not heard from every updated member yet. */

@@ -2,10 +2,12 @@
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { Member } from '../members/member.ts';
 import { isActive, type Situation } from '../state/situation.ts';
-import { updatesOf } from '../members/updates.ts';
-import { type Account, type FormerCanary, type PlannedWave, planWaves } from '../members/waves.ts';
+import { type Update, updatesOf } from '../members/updates.ts';
+import { type Account, type FormerPlan, type PlannedWave, planWaves, reordered } from '../members/waves.ts';
 import { canaryOf } from '../evidence/canary.ts';
-import { lastRecorded } from '../state/records.ts';
+import { keptOf } from '../evidence/baseline.ts';
+import { hasLostTraffic } from '../evidence/traffic.ts';
+import { lastRecorded, updatesByKey } from '../state/records.ts';
 
 type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members' | 'waves'>;
 
@@ -16,11 +18,40 @@ export function planNext({ fleet, rollouts, members, waves }: Planning): Planned
     return isActive(rollout) ? { ...rollout, status: { ...status, state: 'Superseded' } } : rollout;
   });
   const planning = { fleet, rollouts: former, members, waves };
-  return planWaves(fleet.spec, members, firstIn(planning), formerCanary(planning));
+  // A set has chosen the changes of its revision for this first wave.
+  const isOfSet = ({ inSet }: Member): boolean => inSet?.isFirst === true;
+  const before = formerPlan(planning);
+  const planned = planWaves(fleet.spec, members, (account) => account.members.some(isOfSet), before);
+  if (members.some(isOfSet)) return planned;
+  const [dueOf, isFirst] = [dueIn(planning), firstIn(planning)];
+  const wasCanary = ({ name }: Account): boolean =>
+    before !== undefined && before.waveOf.get(name) === before.canary.wave;
+  return reordered(fleet.spec, planned, (account) => ({
+    due: wasCanary(account) ? -1 : Math.min(...account.members.map(dueOf)),
+    isFirst: isFirst(account),
+  }));
 }
 
-/** The canary of the last new version, unless a rollout has completed since. A set chooses its canary itself. */
-function formerCanary({ fleet, rollouts, members, waves }: Planning): FormerCanary | undefined {
+/** The latest wave for a member with an abandoned version: at once if that has broken it, and the same as before if that is not known. */
+function dueIn({ fleet, rollouts, waves }: Planning): (member: Member) => number {
+  const rollout = lastRecorded(rollouts);
+  const before = updatesByKey(rollout, waves);
+  const isBroken = ({ record }: Update, member: Member): boolean =>
+    record.state === 'Failed' ||
+    record.failedSignal !== undefined ||
+    (rollout?.status?.idleWave !== undefined && hasLostTraffic(record, member));
+  return (member) => {
+    const update = before.get(member.key);
+    const kept =
+      rollout && keptOf(member, { rollout, record: update?.record }, fleet.status?.completedVersions ?? []);
+    if (update === undefined || kept === undefined || (kept.exempt ?? member.skippedBy) !== undefined)
+      return Infinity;
+    return isBroken(update, member) ? 0 : update.record.passed === true ? Infinity : update.wave;
+  };
+}
+
+/** The waves of the last new version, unless a rollout has completed since. A set chooses its canary itself. */
+function formerPlan({ fleet, rollouts, members, waves }: Planning): FormerPlan | undefined {
   const last = rollouts.findLast(
     ({ spec, status }) =>
       status?.state !== undefined && (!spec.completedBefore || status.state === 'Completed'),
@@ -34,15 +65,12 @@ function formerCanary({ fleet, rollouts, members, waves }: Planning): FormerCana
     fleet.spec.members.releaseSet !== undefined
   )
     return undefined;
-  const wave = last.spec.waves[canaryOf(last).wave];
-  const its = new Set(
-    updatesOf(last, waves, []).flatMap((one) => (one.wave === wave?.number ? one.record.account : [])),
+  const { wave } = canaryOf(last);
+  const waveOf = new Map(updatesOf(last, waves, []).map((one) => [one.record.account, one.wave]));
+  const isLost = !members.some(
+    ({ account, skippedBy }) => waveOf.get(account) === wave && skippedBy === undefined,
   );
-  // A member that is left out proves nothing, so the next wave would become the canary, whatever its size.
-  const accounts = new Set(
-    members.flatMap(({ account, skippedBy }) => (its.has(account) && skippedBy === undefined ? account : [])),
-  );
-  return wave && { ...wave, accounts };
+  return { waves: last.spec.waves, waveOf, canary: { wave, isLost } };
 }
 
 /**
@@ -52,9 +80,6 @@ function formerCanary({ fleet, rollouts, members, waves }: Planning): FormerCana
 function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => boolean {
   const { version, completedVersions = [] } = fleet.status ?? {};
   const last = lastRecorded(rollouts);
-  // A set has chosen the changes of its revision for this first wave.
-  const isFirst = ({ inSet }: Member): boolean => inSet?.isFirst === true;
-  if (members.some(isFirst)) return (account) => account.members.some(isFirst);
   if (version !== undefined && version !== last?.spec.version && completedVersions.includes(version))
     return (account) => account.members.some((member) => member.version !== version);
   if (last?.status?.state !== 'Superseded') return () => false;

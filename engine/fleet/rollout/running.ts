@@ -17,8 +17,7 @@ import type { Update } from '../members/updates.ts';
 import { mayStoreLater, writesFor } from './storing.ts';
 import { statusAfter } from './summary.ts';
 import { withEndOfWait } from './endOfWait.ts';
-import { earlyStep } from './early.ts';
-import { idleWaveOf } from './wait.ts';
+import { idleWaveOf, retryStep } from './wait.ts';
 
 interface Continued {
   writes: Write[];
@@ -83,8 +82,8 @@ function nextStep(look: Look): RolloutChange {
   if (look.situation.ofSet?.isOver === true && hold !== undefined) return held(look, hold);
   const reason = reasonToPause(look);
   if (reason !== undefined) return { status: { ...paused(look, reason), ...idleWaveOf(look, reason) } };
-  const early = earlyStep(look);
-  if (early !== undefined) return early;
+  const retry = retryStep(look);
+  if (retry !== undefined) return retry;
   if (status.mode === 'Expedited') return expedite(look);
   const step = STEPS[status.step ?? 'Waiting'](look);
   const isOnItsWayBack =

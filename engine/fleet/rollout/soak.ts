@@ -6,7 +6,7 @@ import { candidatesOf, doubtAbout, firstUnwitnessed, uidsOf, witnessesOf } from 
 import { type Failing, isFinished } from '../evidence/gate.ts';
 import { sinceMs } from '../members/clock.ts';
 import { whyLate } from './late.ts';
-import { type Look, soakMsOf, soakOf } from './look.ts';
+import { type Look, soakMsOf, soakOf, whoStarts } from './look.ts';
 import { breachOf, inconclusive, isPastDeadline, ofDeadline, paused, waveDeadlineOf } from './pause.ts';
 import { isCandidate } from '../evidence/schedule.ts';
 import { scheduleSick } from '../evidence/outOfTurn.ts';
@@ -45,15 +45,15 @@ export function soak(look: Look): RolloutChange {
   const neededMs = Math.max(soakMsOf(look), Math.min(look.situation.answersAgeMs, MAX_ANSWER_AGE_MS));
   if (sinceMs(clock, clock.healthyFrom) < neededMs)
     return { status: canary && witnesses ? { canary: { ...canary, witnesses: uidsOf(witnesses) } } : {} };
-  return endSoak(look, witnesses);
+  return endSoak(look, witnesses, neededMs);
 }
 
-function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): RolloutChange {
+function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined, soakMs: number): RolloutChange {
   const { live, schedule, situation, rollout } = look;
   const { wave } = schedule;
   const members = witnesses ?? live.filter((update) => update.wave === wave);
-  // Until its new pods have started, a member neither fails nor proves anything.
-  if (members.length > 0 && members.every(({ member }) => member.isScaling === true)) return { status: {} };
+  const starting = whoStarts(look, members, soakMs);
+  if (starting !== undefined) return { status: waitingFor(look, 'Soak', starting) };
   const checked = situation.gating.signals.filter(({ onBreach }) => onBreach !== 'Observe');
   const busy = members.find(({ member }) => checked.every(({ name }) => !member.idle.has(name)));
   const isExcused =
@@ -61,7 +61,9 @@ function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Roll
   const isIdle = members.length > 0 && busy === undefined && !isExcused;
   const lost =
     rollout.spec.completedBefore || look.status.idleWave === wave ? undefined : lostTraffic(live, wave);
-  const why = isIdle ? `no member of wave ${wave} has enough traffic` : lost;
+  const why = isIdle
+    ? `no member of wave ${wave} has enough traffic${witnesses ? ': send traffic to one, and resume' : ''}`
+    : lost;
   if (why !== undefined) return { status: { ...paused(look, inconclusive(why)), idleWave: wave } };
   return completeWave(look, witnesses && busy && { wave, provenBy: busy.member.key });
 }

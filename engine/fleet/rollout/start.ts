@@ -88,7 +88,7 @@ function isPlanned({ metadata, spec }: FleetWave, planned: readonly FleetWave[])
   // What a member keeps, and whether it is still behind, depends on what it runs, which changes all the time.
   const stable = (records: readonly FleetWaveMember[] = []): object[] =>
     records.flatMap((record) =>
-      isCarried(record) ? [] : { ...record, kept: undefined, early: undefined, mustRecover: undefined },
+      isCarried(record) ? [] : { ...record, kept: undefined, mustRecover: undefined },
     );
   return isDeepStrictEqual(stable(wanted?.spec.members), stable(spec.members));
 }

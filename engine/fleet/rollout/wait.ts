@@ -2,12 +2,14 @@
 import { count } from '../../../api/text.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { type Failing, isFinished } from '../evidence/gate.ts';
+import { scheduleRetries } from '../evidence/outOfTurn.ts';
 import { lostTraffic } from '../evidence/traffic.ts';
+import { closedWindow } from '../state/holds.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
 import { type Hold, isHold } from '../members/hold.ts';
 import { isLive, type LiveUpdate } from '../members/updates.ts';
 import { whyLate } from './late.ts';
-import { isWatched, type Look, soakingWave, soakMsOf, soakOf, type StatusChange } from './look.ts';
+import { isWatched, type Look, soakingWave, soakMsOf, soakOf, type StatusChange, whoStarts } from './look.ts';
 import { lastFailedBy } from './soak.ts';
 import { held, isLeftBehind, type RolloutChange, waitingFor } from './wave.ts';
 import { lostProof } from './pause.ts';
@@ -31,14 +33,16 @@ export function awaitGate(look: Look, hold: Hold | undefined): RolloutChange | u
   const trouble = troubleOf(look);
   const healthyFrom = trouble === undefined ? (clock.healthyFrom ?? clock.now) : undefined;
   const hasSoaked = healthyFrom !== undefined && sinceMs(clock, healthyFrom) >= soakMsOf(look);
-  if (hold === undefined && hasSoaked && !areAllScaling(look)) return undefined;
+  const updated = look.live.filter(({ record, member }) => record.state === 'Converged' && !member.isEmpty);
+  const starting = hasSoaked ? whoStarts(look, updated) : undefined;
+  if (hold === undefined && hasSoaked && starting === undefined) return undefined;
   const deadlineFrom = deadlineOf(look, hold, trouble);
   const next: Clock = {
     now: clock.now,
     ...(healthyFrom !== undefined && { healthyFrom }),
     ...(deadlineFrom !== undefined && { deadlineFrom }),
   };
-  const { for: what, message } = trouble ?? { for: 'Soak' as const, message: soakText(look) };
+  const { for: what, message } = trouble ?? { for: 'Soak' as const, message: starting ?? soakText(look) };
   return {
     status: {
       ...(hold === undefined ? waitingFor(look, what, message) : held(look, hold).status),
@@ -53,10 +57,14 @@ export function awaitGate(look: Look, hold: Hold | undefined): RolloutChange | u
   };
 }
 
-/** Their new pods may be crashing. */
-function areAllScaling({ live }: Look): boolean {
-  const updated = live.filter(({ record, member }) => record.state === 'Converged' && !member.isEmpty);
-  return updated.length > 0 && updated.every(({ member }) => member.isScaling === true);
+/** @returns undefined unless a resume tries members again while a wave waits */
+export function retryStep(look: Look): RolloutChange | undefined {
+  const { situation, rollout, status, gate, clock, hold } = look;
+  if (status.step !== 'Waiting' || !isWatched(look) || hold?.for === 'Requirement') return undefined;
+  if ((situation.unanswered ?? closedWindow(situation, rollout)) !== undefined) return undefined;
+  const updates = scheduleRetries(gate.updates, look.schedule);
+  if (updates.every((update, index) => update === gate.updates[index])) return undefined;
+  return { updates, status: { clock: { now: clock.now, deadlineFrom: clock.now }, healthySince: undefined } };
 }
 
 /** A resume excuses only the lack of traffic that has paused the rollout. */
@@ -65,7 +73,7 @@ function hasTrafficAgain(look: Look): boolean {
   return idleWave === soakingWave(look) && lostTraffic(look.live, idleWave) === undefined;
 }
 
-/** During a hold, the deadline runs only while the gate fails. It begins when the hold ends, and when the members that came first have passed. */
+/** During a hold, the deadline runs only while the gate fails. It begins when the hold ends, and when the members that were tried again have passed. */
 function deadlineOf(
   { clock, status }: Look,
   hold: Hold | undefined,
@@ -112,7 +120,7 @@ function isSilent({ verdict }: Failing): boolean {
   return verdict.is === 'unmeasured' && verdict.lacks === 'traffic';
 }
 
-/** It was updated out of turn, or is tried again, and has not passed yet. */
+/** It is tried again, and has not passed yet. */
 function isOpen(update: LiveUpdate, look: Look): boolean {
   const { record, member } = update;
   const isUpdated = record.state !== 'Waiting' && record.attempt !== undefined && record.exempt === undefined;

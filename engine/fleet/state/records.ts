@@ -10,8 +10,6 @@ import type { Situation } from './situation.ts';
 import { isStillBehind, partName, type Update, updatesOf } from '../members/updates.ts';
 import { isLater } from './versions.ts';
 import { storeKey } from '../../../api/object.ts';
-import { hasLostTraffic } from '../evidence/traffic.ts';
-import { isGuardedBy } from '../members/waves.ts';
 
 // The first record of a member in a rollout, and the FleetWaves that hold the records.
 
@@ -43,13 +41,8 @@ export function recorderOf(
   const known = new Set(rollout && [...completedVersions, ...rollouts.map(({ spec }) => spec.version)]);
   return (member) => {
     const { namespace, name, uid, account, version } = member;
-    const update = before.get(member.key);
-    const record = update?.record;
+    const record = before.get(member.key)?.record;
     const kept = rollout && keptOf(member, { rollout, record }, completedVersions);
-    const early =
-      kept && update && kept.exempt === undefined && member.inSet === undefined
-        ? earlyOf(member, update, rollout, fleet)
-        : undefined;
     const isStranger = record === undefined || (record.state === 'Waiting' && record.laterIn !== undefined);
     const isUndecided = (record?.laterIn ?? 0) >= (rollout?.status?.attempt ?? 1);
     // The names of a set's revisions have no order.
@@ -66,30 +59,10 @@ export function recorderOf(
     return {
       ...{ namespace, name, uid, account, ...(version !== undefined && { from: version }), state: 'Waiting' },
       ...(kept && { kept }),
-      ...(early && { early }),
       ...(isRetry && { mustRecover: true }),
       ...(isDowngrade && { laterIn: attempt }),
     };
   };
-}
-
-/** What a member with an abandoned version needs in order to come right after the canary. */
-function earlyOf(
-  member: Member,
-  update: Update,
-  rollout: FleetRollout,
-  fleet: Fleet,
-): FleetWaveMember['early'] {
-  const [{ wave, record }, { spec, status = {} }] = [update, rollout];
-  if (record.state === 'Waiting' || spec.completedBefore) return record.early;
-  const hasFailed =
-    record.state === 'Failed' ||
-    (record.failedIn ?? record.lapse) !== undefined ||
-    (status.idleWave !== undefined && hasLostTraffic(record, member));
-  const guards = (number: number): boolean => isGuardedBy(fleet.spec, rollout, number, { wave, member });
-  const guard = status.approved?.toSorted((a, b) => b - a).find(guards);
-  const approval = guard === undefined ? record.early?.approval : spec.waves[guard]?.name;
-  return { ...(approval !== undefined && { approval }), ...(hasFailed && { hasFailed }) };
 }
 
 /** @param first number of the first new part */

@@ -144,6 +144,23 @@ test('a Fleet with own accounts without members gets a warning', async () => {
   expect(fleet.stderr).toContain('spec.ownAccounts: no member has the account acme');
 });
 
+test('a Fleet gets a warning if an approval leaves a wave empty', async () => {
+  const labels = { app: 'guarded' };
+  const selector = { matchLabels: labels };
+  await apply('Release', 'guarded', {
+    metadata: { labels },
+    spec: { source: { inline: configMapYaml('guarded') }, suspend: true },
+  });
+  const spec = {
+    members: { ...MEMBERS, selector },
+    waves: [{ percent: 5 }, { selector, approval: 'Required' }],
+  };
+  const fleet = { apiVersion: API_VERSION, kind: 'Fleet', metadata: { name: 'dry' }, spec };
+  await expect
+    .poll(async () => (await admission.apply(fleet, ['--dry-run=server'])).stderr)
+    .toContain('Warning: spec.waves: wave 1 is empty');
+});
+
 /** Creates a Fleet with the status that a controller would write. */
 async function createFleet(name: string, spec: object, reason = 'Recorded', more = {}): Promise<Fleet> {
   await admission.api.must('POST', path('fleets'), {

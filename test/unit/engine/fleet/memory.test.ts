@@ -178,19 +178,6 @@ describe('After a bad version', () => {
     expect(world.updated('1.1.1')).toHaveLength(1);
   });
 
-  test.for([false, true])(
-    'a broken account needs no approval that it did not need before (expedited: %s)',
-    (expedite) => {
-      const world = paused({ waves: [{ percent: 25 }, ...APPROVED] });
-      world.act('SetVersion', { version: '1.2.0', expedite });
-      world.run(3 * HOUR);
-      expect([waitsFor(world), world.updated('1.2.0')]).toEqual([
-        'Approval',
-        ['own-0', 'a0001-0', 'a0002-0'],
-      ]);
-    },
-  );
-
   test.for([
     [9, 'Running 0 Updating'],
     [9.5, 'Running 0 Updating'],
@@ -313,6 +300,34 @@ describe('fleet why', () => {
       world.run(2 * HOUR);
       expect([world.state, world.updated(version).length]).toEqual(['Completed', 2]);
     }
+  });
+
+  test('does not offer the bad version after going back from it', () => {
+    let healthy = true;
+    const world = World.running('sha-good', { others: 1, behaviour: () => ({ healthy }) });
+    for (const version of ['sha-bad', 'sha-good']) {
+      world.act('SetVersion', { version });
+      world.run(2 * HOUR);
+    }
+    healthy = false;
+    world.run(2 * MINUTE);
+    expect(why(world)).toContain('2 members are not ready');
+    expect(why(world)).not.toContain('Go back');
+  });
+
+  test.for<[Behaviour, 'Zero' | undefined, RegExp]>([
+    [{}, undefined, /no data for errors. If no series means 0, set absent: Zero/],
+    [{}, 'Zero', /no data for errors\n/],
+    [IDLE, undefined, /enough traffic: send traffic to one, and resume/],
+  ])('advises on a canary that reports %j, with absent: %s', ([behaviour, absent, advice]) => {
+    const signals = [{ name: 'errors', prometheus: { ...query, ...(absent && { absent }) }, max: 1 }];
+    const world = World.running('1.0.0', {
+      spec: { gate: { signals } },
+      behaviour: (_, version) => (version === '1.0.0' ? FINE : behaviour),
+    });
+    world.edit({ version: '1.1.0' });
+    untilStopped(world);
+    expect(why(world)).toMatch(advice);
   });
 
   test('offers no downgrade after a good rollout, and the way back if members are down', () => {

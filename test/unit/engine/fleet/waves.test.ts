@@ -76,7 +76,7 @@ test('all members of an account change within one wave. A member created before 
   expect(world.updated('1.1.0')).toHaveLength(world.members.size);
 });
 
-test('a new version supersedes: unreached deployments are cancelled, wave 0 comes first, then the accounts on the oldest version', () => {
+test('a new version supersedes: unreached deployments are cancelled, wave 0 comes first, then the accounts on the oldest version, and one that was starting keeps its wave', () => {
   const world = World.running('1.0.0', { others: 10, spec: { pace: { maxConcurrent: 1 } } });
   world.edit({ version: '1.1.0' });
   world.run(3 * HOUR, () => world.rollout.status?.wave === 2 && world.updated('1.1.0').length === 3);
@@ -88,5 +88,6 @@ test('a new version supersedes: unreached deployments are cancelled, wave 0 come
   expect(world.updated('1.2.0')).toEqual(['own-0']);
   const order = wavesOf(world).flat();
   expect(order[0]).toBe('own-0');
-  expect(order.slice(-updated.length)).toEqual(updated);
+  const [passed, starting] = updated;
+  expect([order.at(-1), wavesOf(world)[2]?.[0]]).toEqual([passed, starting]);
 });

@@ -58,6 +58,7 @@ async function answerTo(asked: ReviewedRequest, grants: readonly string[] | unde
       planOf: () => ['plan with merger'],
       named: () => undefined,
       recordedMembers: () => undefined,
+      recordedSizes: () => [],
     },
     ...{ access: accessWith(grants), now: () => NOW, controllerUsers: [] },
   });

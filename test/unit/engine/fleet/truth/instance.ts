@@ -63,6 +63,7 @@ export class Instance {
   isHeld = false;
   /** It has the label of Velero. */
   isRestored = false;
+  #wasAsleep = false;
   /** The version of the workload of a Release. */
   #applied: string;
   readonly #physics: Physics;
@@ -106,7 +107,8 @@ export class Instance {
     const isStuck = strategy === 'StatefulSet' && this.pods.some((one) => !this.#isReady(one));
     if (replicas > 0 && this.pods.length > 0 && (this.isHeldBack || isStuck)) return;
     const updated = this.pods.filter(({ version }) => version === template).slice(0, replicas);
-    const isAdded = updated.length > 0 && this.runsOnly(template);
+    const isAdded = (updated.length > 0 || this.#wasAsleep) && this.runsOnly(template);
+    this.#wasAsleep = replicas === 0;
     const pod = { version: template, startedMs: nowMs(), ...(isAdded && { readyMs: nowMs() + START_UP_MS }) };
     while (updated.length < replicas) updated.push({ ...pod });
     const isServing = updated.every((one) => this.#isReady(one));

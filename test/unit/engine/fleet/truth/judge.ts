@@ -21,8 +21,6 @@ export class Judge {
   readonly #free = new Set([FIRST]);
   readonly #withErrors = new Set<string>();
   readonly #approved = new Set<string>();
-  /** The version that a member has got while no approval was required. */
-  readonly #unguarded = new Map<string, string>();
   readonly #ran = new Set([FIRST]);
   /** Members that the present rollout has written, and whose pods have not followed yet. */
   readonly #updating = new Set<Instance>();
@@ -138,12 +136,7 @@ export class Judge {
     // Going back at once needs no approval, but a member that merely joins is not going back.
     const isLeaving = instance.attempt !== undefined || this.#estate.rollout.spec.sourceVersion !== version;
     const isBack = mode === 'Expedited' && this.#free.has(version) && isLeaving;
-    // A fix needs no approval where the version that it replaces needed none.
-    const isFix =
-      this.#unguarded.get(instance.name) === instance.version &&
-      fleet.status?.completedVersions?.includes(instance.version) !== true;
-    if (isFix || waves.at(-1)?.approval === undefined) this.#unguarded.set(instance.name, version);
-    if (instance.name.startsWith('bank') && waves.at(-1)?.approval !== undefined && !isBack && !isFix)
+    if (instance.name.startsWith('bank') && waves.at(-1)?.approval !== undefined && !isBack)
       this.expect(this.#approved.has(version), `approval: ${what} without one`);
     // An old pod that still serves beside a crashing one is not taken down, and its operator reports the version at once.
     const isServed =

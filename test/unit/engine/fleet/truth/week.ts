@@ -5,8 +5,13 @@ import { Estate, FIRST } from './estate.ts';
 import { type Instance, KINDS, type Pod, type Symptom } from './instance.ts';
 import { DEADLINE_MS, SOAK_MS, WeekJudge } from './weekJudge.ts';
 
-/** How a version is bad. `customers`: the own account does not show it. `wait`: it shows only while the rollout waits. */
-type Fault = 'everywhere' | 'customers' | 'silence' | 'wait';
+/**
+ * Why a version is abandoned. `customers`: the own account does not show it. `wait`: it shows only while the rollout waits. `waking`: only
+ * the member that scales to zero crashes. `unapproved`: it is good, but nobody approves it.
+ */
+type Fault = 'everywhere' | 'customers' | 'silence' | 'wait' | 'waking' | 'unapproved';
+const ALWAYS_SEEN: readonly Fault[] = ['everywhere', 'customers', 'customers', 'silence'];
+const OTHERS: readonly Fault[] = ['wait', 'wait', 'waking', 'unapproved', 'unapproved'];
 
 const GOOD = '2.0.0';
 const soak = `${SOAK_MS / 1000}s`;
@@ -22,11 +27,12 @@ const WAVES: readonly NonNullable<FleetSpec['waves']>[] = [
     { percent: 30, soak },
     { soak, approval: 'Required' },
   ],
+  [{ percent: 20, soak, approval: 'Required' }, { percent: 30, soak }, { soak }],
   [on('staging'), { ...on('prod'), approval: 'Required' }, { soak }],
   [{ percent: 20, soak }, { ...on('prod'), percent: 50, approval: 'Required' }, { soak }],
 ];
 
-/** Several bad versions in a row, and then a good one, on members that scale, fall idle and are created again. Users only approve. */
+/** Several bad versions in a row, and then a good one, on members that scale, wake from zero, fall idle and are created again. Users only approve. */
 class Week {
   readonly steps: string[] = [];
   readonly judge: WeekJudge;
@@ -39,6 +45,8 @@ class Week {
   /** It has no traffic until it gets its first update. */
   #sleeper: string | undefined;
   #failsUntilMs = -Infinity;
+  /** The member that scales to zero and back, and when it was last not well. */
+  readonly #elastic: { name: string; troubledMs: number };
 
   constructor(seed: number) {
     this.#random = randomFrom(seed);
@@ -69,20 +77,24 @@ class Week {
     estate.measure = (one) => this.#measure(one);
     const names = ['a-0', 'b-0', 'b-prod', 'c-prod', 'd-0', 'd-1', 'd-2', ...(hasOwn ? ['own-0'] : [])];
     for (const name of names) estate.addRunning(name, FIRST);
+    this.#elastic = { name: this.#pick(['a-9', 'b-9', 'd-9']), troubledMs: 0 };
+    estate.addRunning(this.#elastic.name, FIRST).replicas = this.#pick([0, 0, 1]);
     estate.addRunning('z-held', FIRST).isHeld = true;
     this.#sleeper = this.#pick([undefined, 'a-0', 'd-0']);
-    this.judge = new WeekJudge(estate, spec);
+    this.judge = new WeekJudge(estate, spec, this.#elastic.name);
     this.steps.push(
       JSON.stringify([kind, strategy, this.#symptom, limit, hasOwn, this.#sleeper, spec.waves]),
     );
   }
 
-  #symptomOf({ version }: Pod, { account }: Instance): Symptom | undefined {
+  #symptomOf({ version }: Pod, { account, name }: Instance): Symptom | undefined {
     const fault = this.#faults.get(version);
+    if (fault === 'waking') return name === this.#elastic.name ? 'crash' : undefined;
     const shows = {
       everywhere: true,
       customers: account !== 'own',
       silence: false,
+      unapproved: false,
       wait: version === this.#estate.fleet.spec.version && this.#estate.nowMs < this.#failsUntilMs,
     };
     return fault !== undefined && shows[fault] ? this.#symptom : undefined;
@@ -93,7 +105,10 @@ class Week {
     const { version } = one.pods[0] ?? one;
     if (one.name === this.#sleeper && version !== FIRST) this.#sleeper = undefined;
     const isSilenced = this.#faults.get(version) === 'silence' && !one.name.endsWith('-0');
-    if (one.name === this.#sleeper || isSilenced) return 'idle';
+    const isStarting = one.pods.some(({ startedMs }) => startedMs === nowMs);
+    if (one.name === this.#elastic.name && (isStarting || one.symptoms.length > 0))
+      this.#elastic.troubledMs = nowMs;
+    if (one.name === this.#sleeper || isSilenced || one.replicas === 0) return 'idle';
     if (one.symptoms.includes('errors')) this.#errorsAt.set(one.name, nowMs);
     const left = 1 - (nowMs - (this.#errorsAt.get(one.name) ?? -Infinity)) / RANGE_MS;
     return NORMAL + 90 * Math.max(left, 0);
@@ -104,13 +119,13 @@ class Week {
     estate.run(10_000);
     for (let bad = 0, count = this.#pick([0, 1, 2, 3, 3]); bad < count; bad += 1) {
       const version = `1.1.${bad}`;
-      const fault = this.#pick<Fault>(['everywhere', 'customers', 'customers', 'silence', 'wait', 'wait']);
+      const fault = this.#pick([...ALWAYS_SEEN, ...OTHERS]);
       this.#faults.set(version, fault);
       this.#roll(version);
-      if (fault !== 'wait')
+      if (ALWAYS_SEEN.includes(fault))
         this.judge.expect(estate.state === 'Paused', `${fault}: ${version} is ${estate.state}`);
       this.#failsUntilMs = -Infinity;
-      if (estate.state === 'Completed' && fault !== 'wait') return;
+      if (estate.state === 'Completed' && fault !== 'wait' && fault !== 'unapproved') return;
       if (this.#random() < 0.2 && estate.state === 'Paused') estate.act('Abort');
       this.#createAgain();
     }
@@ -130,6 +145,7 @@ class Week {
     let freezes = this.#random() < 0.6;
     for (let steps = 0; steps < 200 && estate.state.startsWith('Running'); steps += 1) {
       const { waiting, step } = estate.rollout.status ?? {};
+      if (waiting?.for === 'Approval' && this.#faults.get(version) === 'unapproved') break;
       if (waiting?.for === 'Approval' || waiting?.for === 'Window') this.#wait(version, waiting.for);
       else if (freezes && step === 'Soaking') {
         freezes = false;
@@ -138,6 +154,7 @@ class Week {
         });
       }
       if (this.#random() < 0.15) this.#scale();
+      if (this.#random() < 0.15) this.#sleepOrWake();
       if (estate.state.startsWith('Running')) estate.run(10_000);
     }
     this.#log('end');
@@ -151,6 +168,7 @@ class Week {
     this.#log(`wait for ${what}, failing for ${lastsMs / 1000}s`);
     estate.run(lastsMs + this.#pick([0, 10_000, 4 * MINUTE]), () => estate.state === 'Paused');
     if (estate.state === 'Paused') return;
+    if (this.#random() < 0.5) this.#sleepOrWake();
     if (what === 'Window') estate.edit({ windows: [] });
     else {
       this.judge.approved();
@@ -165,8 +183,20 @@ class Week {
     const one = this.#pick(members);
     const isAtRest =
       one.pods.length === one.replicas && one.pods.every(({ readyMs = 0 }) => readyMs <= nowMs);
-    if (!isAtRest || !one.runsOnly(one.version) || one.symptoms.length > 0) return;
+    if (one.name === this.#elastic.name || !isAtRest || !one.runsOnly(one.version) || one.symptoms.length > 0)
+      return;
     one.replicas = one.replicas === 3 ? 2 : one.replicas + 1;
+    this.#log(`scale ${one.name} to ${one.replicas}`);
+  }
+
+  /** It goes to sleep only after a whole soak in which no rate has shown its errors. */
+  #sleepOrWake(): void {
+    const { instances, nowMs } = this.#estate;
+    const one = instances.get(this.#elastic.name) as Instance;
+    const isWell = nowMs - this.#elastic.troubledMs >= RANGE_MS + 2 * SOAK_MS && one.runsOnly(one.version);
+    if (one.replicas > 0 && !isWell) return;
+    one.replicas = 1 - one.replicas;
+    one.live();
     this.#log(`scale ${one.name} to ${one.replicas}`);
   }
 

@@ -24,18 +24,22 @@ export class WeekJudge {
   readonly #estate: Estate;
   /** The number of the wave that needs an approval; -1 if none does. */
   readonly guarded: number;
-  /** Accounts that have got a version that never completed before its approval. */
-  readonly #unguarded = new Set<string>();
+  /** The accounts that have waited for the approval, since a version last completed. */
+  readonly #behind = new Set<string>();
+  /** The name of the member that wakes from zero. */
+  readonly #elastic: string;
   #journey: Journey = { version: FIRST, reached: new Map(), broken: new Set(), isApproved: false };
   /** The canary of the version before, unless that has completed. */
   #canary: string | undefined;
-  /** The last write of this moment to an account that is neither the canary nor broken. */
-  #overtaking: string | undefined;
+  /** The members that were written at this moment, if they are neither in the canary nor broken. */
+  readonly #overtaking: Instance[] = [];
+  #wasCompleted = true;
   /** Since when an updated member fails without a break, and when one last did, while the rollout waited. */
   #fault: { sinceMs: number | undefined; lastMs: number } = { sinceMs: undefined, lastMs: -Infinity };
 
-  constructor(estate: Estate, { waves = [] }: FleetSpec) {
+  constructor(estate: Estate, { waves = [] }: FleetSpec, elastic: string) {
     this.#estate = estate;
+    this.#elastic = elastic;
     this.guarded = waves.findIndex(({ approval }) => approval !== undefined) + 1 || -1;
     estate.onUpdate = (instance, version) => this.#judgeWrite(instance, version);
     estate.onSettled = () => this.#watch();
@@ -50,7 +54,7 @@ export class WeekJudge {
     const { members, state } = this.#estate;
     const { reached } = this.#journey;
     const isOver = state === 'Completed';
-    if (isOver) this.#unguarded.clear();
+    if (isOver) this.#behind.clear();
     this.#canary = isOver ? undefined : (this.#firstOf(reached) ?? this.#canary);
     const broken = new Set(members.filter(({ symptoms }) => symptoms.length > 0).map((one) => one.account));
     this.#journey = { version, reached: new Map(), broken: isOver ? new Set() : broken, isApproved: false };
@@ -68,28 +72,54 @@ export class WeekJudge {
     return firstMs === undefined ? undefined : first.toSorted().join();
   }
 
-  /** Members that are written at the same moment are in no order. */
+  /** Members that are written at the same moment are in no order. Only accounts that are alike change places. */
   #judgeOrder(): void {
-    const { reached, broken, isApproved } = this.#journey;
-    const waiting = this.#estate.members.find(
-      ({ account, symptoms }) =>
-        broken.has(account) &&
-        !reached.has(account) &&
-        symptoms.length > 0 &&
-        (isApproved || this.#unguarded.has(account)),
+    const { reached, broken } = this.#journey;
+    // Convoy counts pods, so it cannot tell one that crashes from one that starts.
+    const waiting = this.#estate.members.filter(
+      ({ account, symptoms }) => broken.has(account) && !reached.has(account) && symptoms.includes('errors'),
     );
-    if (this.#overtaking !== undefined)
-      this.expect(waiting === undefined, `broken: ${this.#overtaking} before ${waiting?.name}`);
-    this.#overtaking = undefined;
+    for (const one of this.#overtaking.splice(0)) {
+      const passed = waiting.find(({ account }) => this.#groupOf(account) === this.#groupOf(one.account));
+      this.expect(passed === undefined, `broken: ${one.name} before ${passed?.name}`);
+    }
+  }
+
+  /** The side of the approval, and the labels that selectors see. */
+  #groupOf(account: string): string {
+    const { fleet, members } = this.#estate;
+    const hasSelectors = fleet.spec.waves?.some(({ selector }) => selector !== undefined) === true;
+    const its = members.filter((one) => hasSelectors && one.account === account);
+    const labels = new Set(its.map(({ name }) => name.endsWith('-prod')));
+    return [this.#behind.has(account), labels.has(true), labels.has(false)].join();
+  }
+
+  /** Nothing goes on while the member that has woken up with the version is down. */
+  #expectAwake(what: string): void {
+    const { instances, nowMs } = this.#estate;
+    const one = instances.get(this.#elastic);
+    const [pod] = one?.pods ?? [];
+    const hasWoken = pod?.readyMs !== undefined && pod.version === this.#journey.version;
+    const isDown =
+      hasWoken && nowMs - pod.startedMs >= 2 * TICK_MS && one?.symptoms.includes('crash') === true;
+    this.expect(!isDown, `waking: ${what} while ${this.#elastic} is down`);
   }
 
   #watch(): void {
     this.#judgeOrder();
     const { members, nowMs, rollouts, state } = this.#estate;
-    const { version } = this.#journey;
+    const { version, reached } = this.#journey;
     const waitsFor = rollouts.at(-1)?.status?.waiting?.for;
+    if (waitsFor === 'Approval' && rollouts.at(-1)?.spec.version === version)
+      for (const { account } of members) if (!reached.has(account)) this.#behind.add(account);
+    if (state === 'Completed' && !this.#wasCompleted) this.#expectAwake(`${version} completes`);
+    this.#wasCompleted = state === 'Completed';
     const isWaiting = waitsFor === 'Approval' || waitsFor === 'Window';
-    const fails = members.some((one) => !one.isHeld && one.runsOnly(version) && one.symptoms.length > 0);
+    // A member that wakes up has ten minutes to start, in which it only holds the next wave.
+    const awake = members.filter(
+      ({ name, pods }) => name !== this.#elastic || pods[0]?.readyMs === undefined,
+    );
+    const fails = awake.some((one) => !one.isHeld && one.runsOnly(version) && one.symptoms.length > 0);
     const sinceMs = fails && isWaiting ? (this.#fault.sinceMs ?? nowMs) : undefined;
     this.#fault = { sinceMs, lastMs: sinceMs === undefined ? this.#fault.lastMs : nowMs };
     if (nowMs - (sinceMs ?? nowMs) > DEADLINE_MS + 3 * TICK_MS)
@@ -103,18 +133,18 @@ export class WeekJudge {
     const what = `${name} gets ${version}`;
     this.expect(!instance.isHeld, `hold: ${what}`);
     this.expect(version === this.#journey.version, `downgrade: ${what}`);
-    if (!reached.has(account)) reached.set(account, nowMs);
+    if (!reached.has(account)) {
+      this.#expectAwake(what);
+      reached.set(account, nowMs);
+    }
     const isCanary = this.#firstOf(reached)?.split(',').includes(account) === true;
     if (isCanary && this.#canary !== undefined)
       this.expect(this.#canary.split(',').includes(account), `canary: ${what}, but it was ${this.#canary}`);
-    if (!broken.has(account))
-      this.expect(nowMs - this.#fault.lastMs >= SOAK_MS, `soak: ${what} right after a failure`);
+    this.expect(nowMs - this.#fault.lastMs >= SOAK_MS, `soak: ${what} right after a failure`);
     if (!isCanary && !broken.has(account) && !instance.attempt?.startsWith(`${fleet.status?.rollout}/`))
-      this.#overtaking = what;
+      this.#overtaking.push(instance);
     const isSelected = fleet.spec.waves?.[this.guarded - 1]?.selector !== undefined;
-    if (isSelected && name.endsWith('-prod') && account !== 'own')
+    if (this.#behind.has(account) || (isSelected && name.endsWith('-prod') && account !== 'own'))
       this.expect(isApproved, `approval: ${what} without one`);
-    if (isApproved) this.#unguarded.delete(account);
-    else this.#unguarded.add(account);
   }
 }
