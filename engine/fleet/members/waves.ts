@@ -97,19 +97,19 @@ function shareAsBefore<M extends Placed>(
 ): Account<M>[] {
   const kept = open.filter(({ name }) => waveOf.get(name) === number);
   const others = open.filter(({ name }) => waveOf.get(name) !== number);
-  const free = others.filter(({ name }) => (waveOf.get(name) ?? 0) < cut);
+  const free = others.filter(({ name }) => cut === Infinity || (waveOf.get(name) ?? Infinity) < cut);
   if (number !== canary.wave) return [...kept, ...free.slice(0, Math.max(size - kept.length, 0))];
   return canary.isLost ? [...kept, ...(free.length > 0 ? free.slice(0, size) : others.slice(0, 1))] : kept;
 }
 
 /**
  * Lets accounts change places, if the same selectors match them and the same approvals come before them. The waves keep their sizes.
- * @param claimOf `due`: the wave from which on it comes before all others
+ * @param claimOf `due`: the wave from which on it comes before all others. Otherwise the lowest `age` does
  */
 export function reordered(
   { waves = [] }: FleetSpec,
   planned: readonly PlannedWave[],
-  claimOf: (account: Account) => { due: number; isFirst: boolean },
+  claimOf: (account: Account) => { due: number; age: number },
 ): PlannedWave[] {
   const groupOf = (account: Account, number: number): string =>
     [
@@ -124,8 +124,8 @@ export function reordered(
   // The next one is at the end.
   const queues = Map.groupBy(claims, ({ group }) => group);
   return planned.map((wave) => {
-    const rank = ({ due, isFirst }: (typeof claims)[number]): number =>
-      due <= wave.number ? due : planned.length + Number(!isFirst);
+    const rank = ({ due, age }: (typeof claims)[number]): number =>
+      due <= wave.number ? due : planned.length + age;
     for (const queue of queues.values())
       queue.sort((a, b) => rank(b) - rank(a) || byUsage(b.account, a.account));
     const accounts = wave.accounts.map((one) => queues.get(groupOf(one, wave.number))?.pop()?.account ?? one);

@@ -3,7 +3,7 @@ import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import { areTooManyUnreachable, type Behind, haveTooManyFailed, leftBehind } from '../evidence/budget.ts';
-import { type Clock, later, sinceMs, stepMs } from '../members/clock.ts';
+import { type Clock, later, stepMs } from '../members/clock.ts';
 import { type Gate, judgeUpdates } from '../evidence/gate.ts';
 import { type Attempt, observeUpdates } from '../evidence/observe.ts';
 import type { Schedule } from '../evidence/schedule.ts';
@@ -129,26 +129,6 @@ export function soakOf(look: Look): string {
 
 export function soakMsOf(look: Look): number {
   return parseDuration(soakOf(look)) ?? 0;
-}
-
-/**
- * Why a soak whose time is over cannot end yet. Until its new pods have started, a member proves nothing, and one that had none may be down.
- * Those that wake up later do not count, or a large Fleet would never go on.
- */
-export function whoStarts(
-  look: Look,
-  provers: readonly LiveUpdate[],
-  soakMs = soakMsOf(look),
-): string | undefined {
-  const { live, gate, clock } = look;
-  const overMs = Math.min(sinceMs(clock, clock.healthyFrom) - soakMs, sinceMs(clock, clock.deadlineFrom));
-  const waking = live.filter(
-    ({ record, member: { isEmpty, scalingMs = -Infinity } }) =>
-      record.attempt !== undefined && isEmpty && scalingMs >= overMs,
-  );
-  const areAll = provers.every(({ member }) => member.scalingMs !== undefined);
-  const [first] = waking.length > gate.maxFailing ? waking : areAll ? provers : [];
-  return first && `the new pods of ${first.member.key} must get ready`;
 }
 
 /** True if this controller has just started and has not heard from every updated member yet. */

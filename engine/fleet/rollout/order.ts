@@ -23,12 +23,12 @@ export function planNext({ fleet, rollouts, members, waves }: Planning): Planned
   const before = formerPlan(planning);
   const planned = planWaves(fleet.spec, members, (account) => account.members.some(isOfSet), before);
   if (members.some(isOfSet)) return planned;
-  const [dueOf, isFirst] = [dueIn(planning), firstIn(planning)];
+  const [dueOf, ageOf] = [dueIn(planning), agesIn(planning)];
   const wasCanary = ({ name }: Account): boolean =>
     before !== undefined && before.waveOf.get(name) === before.canary.wave;
   return reordered(fleet.spec, planned, (account) => ({
     due: wasCanary(account) ? -1 : Math.min(...account.members.map(dueOf)),
-    isFirst: isFirst(account),
+    age: Math.min(...account.members.map(ageOf)),
   }));
 }
 
@@ -56,14 +56,7 @@ function formerPlan({ fleet, rollouts, members, waves }: Planning): FormerPlan |
     ({ spec, status }) =>
       status?.state !== undefined && (!spec.completedBefore || status.state === 'Completed'),
   );
-  const { version = '', completedVersions = [] } = fleet.status ?? {};
-  const isBack = completedVersions.includes(version) && last?.spec.version !== version;
-  if (
-    last === undefined ||
-    last.status?.state === 'Completed' ||
-    isBack ||
-    fleet.spec.members.releaseSet !== undefined
-  )
+  if (last === undefined || last.status?.state === 'Completed' || fleet.spec.members.releaseSet !== undefined)
     return undefined;
   const { wave } = canaryOf(last);
   const waveOf = new Map(updatesOf(last, waves, []).map((one) => [one.record.account, one.wave]));
@@ -77,16 +70,14 @@ function formerPlan({ fleet, rollouts, members, waves }: Planning): FormerPlan |
  * If the rollout replaces one that has not completed, accounts that still run the oldest version come first. On the way back to a
  * completed version, those that have left it do.
  */
-function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => boolean {
+function agesIn({ fleet, rollouts }: Planning): (member: Member) => number {
   const { version, completedVersions = [] } = fleet.status ?? {};
   const last = lastRecorded(rollouts);
   if (version !== undefined && version !== last?.spec.version && completedVersions.includes(version))
-    return (account) => account.members.some((member) => member.version !== version);
-  if (last?.status?.state !== 'Superseded') return () => false;
+    return (member) => Number(member.version === version);
+  if (last?.status?.state !== 'Superseded') return () => 0;
   // The plan must be the same once its own rollout exists.
   const begun = rollouts.flatMap(({ spec, status }) => (status?.state === undefined ? [] : spec.version));
   const order = [...new Set([...completedVersions.toReversed(), ...begun])];
-  const ageOf = ({ version: its = '' }: Member): number => order.indexOf(its);
-  const oldest = Math.min(...members.map(ageOf));
-  return (account) => account.members.some((member) => ageOf(member) === oldest);
+  return ({ version: its = '' }) => order.indexOf(its) + 1;
 }

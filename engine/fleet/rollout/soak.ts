@@ -6,7 +6,8 @@ import { candidatesOf, doubtAbout, firstUnwitnessed, uidsOf, witnessesOf } from 
 import { type Failing, isFinished } from '../evidence/gate.ts';
 import { sinceMs } from '../members/clock.ts';
 import { whyLate } from './late.ts';
-import { type Look, soakMsOf, soakOf, whoStarts } from './look.ts';
+import { type Look, soakMsOf, soakOf } from './look.ts';
+import { whoStarts } from './waking.ts';
 import { breachOf, inconclusive, isPastDeadline, ofDeadline, paused, waveDeadlineOf } from './pause.ts';
 import { isCandidate } from '../evidence/schedule.ts';
 import { scheduleSick } from '../evidence/outOfTurn.ts';
@@ -53,7 +54,8 @@ function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined, soakM
   const { wave } = schedule;
   const members = witnesses ?? live.filter((update) => update.wave === wave);
   const starting = whoStarts(look, members, soakMs);
-  if (starting !== undefined) return { status: waitingFor(look, 'Soak', starting) };
+  if (starting !== undefined)
+    return { updates: starting.updates, status: waitingFor(look, 'Soak', starting.message) };
   const checked = situation.gating.signals.filter(({ onBreach }) => onBreach !== 'Observe');
   const busy = members.find(({ member }) => checked.every(({ name }) => !member.idle.has(name)));
   const isExcused =

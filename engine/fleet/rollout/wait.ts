@@ -9,7 +9,8 @@ import { type Clock, sinceMs } from '../members/clock.ts';
 import { type Hold, isHold } from '../members/hold.ts';
 import { isLive, type LiveUpdate } from '../members/updates.ts';
 import { whyLate } from './late.ts';
-import { isWatched, type Look, soakingWave, soakMsOf, soakOf, type StatusChange, whoStarts } from './look.ts';
+import { isWatched, type Look, soakingWave, soakMsOf, soakOf, type StatusChange } from './look.ts';
+import { whoStarts } from './waking.ts';
 import { lastFailedBy } from './soak.ts';
 import { held, isLeftBehind, type RolloutChange, waitingFor } from './wave.ts';
 import { lostProof } from './pause.ts';
@@ -42,8 +43,12 @@ export function awaitGate(look: Look, hold: Hold | undefined): RolloutChange | u
     ...(healthyFrom !== undefined && { healthyFrom }),
     ...(deadlineFrom !== undefined && { deadlineFrom }),
   };
-  const { for: what, message } = trouble ?? { for: 'Soak' as const, message: starting ?? soakText(look) };
+  const { for: what, message } = trouble ?? {
+    for: 'Soak' as const,
+    message: starting?.message ?? soakText(look),
+  };
   return {
+    ...(hold === undefined && starting && { updates: starting.updates }),
     status: {
       ...(hold === undefined ? waitingFor(look, what, message) : held(look, hold).status),
       step: 'Waiting',

@@ -113,3 +113,33 @@ test('A rollout of format 6 completes, also if it has updated an account out of 
   world.run(HOUR);
   expect([world.state, world.updated('1.1.0').length]).toEqual(['Completed', 11]);
 });
+
+test('A revert needs no approval for an account that needed none for the bad version', () => {
+  const world = fleetOf([{ percent: 20 }, APPROVAL]);
+  reachedBy(world, '1.1.0');
+  member(world, 'a0002-0').usage = 100;
+  expect([reachedBy(world, '1.0.0').length, world.state]).toEqual([10, 'Completed']);
+});
+
+test('An account that the abandoned version did not know waits behind the approval', () => {
+  const world = fleetOf([{ percent: 20 }, APPROVAL]);
+  reachedBy(world, '1.1.0');
+  world.act('Abort');
+  world.run(MINUTE);
+  world.add('large', { version: '1.0.0', usage: 9000 });
+  expect(reachedBy(world, '1.2.0')).toEqual(['a0001-0', 'a0002-0']);
+});
+
+test('Before an approval too, the accounts on the oldest version come first', () => {
+  const world = fleetOf([{ percent: 20 }, { percent: 20 }, APPROVAL]);
+  reachedBy(world, '1.1.0');
+  const firstOf = (version: string): string[] => {
+    world.act('SetVersion', { version });
+    world.run(HOUR, () => world.rollout.spec.version === version && world.state === 'Running 1 Soaking');
+    return world.updated(version);
+  };
+  expect([firstOf('1.2.0'), firstOf('1.3.0')]).toEqual([
+    ['own-0', 'a0001-0', 'a0002-0'],
+    ['own-0', 'a0003-0', 'a0004-0'],
+  ]);
+});

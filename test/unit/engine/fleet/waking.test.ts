@@ -79,3 +79,23 @@ test.for([
   estate.run(MINUTE);
   expect(estate.state).toBe(state);
 });
+
+test.for(['scaled to zero', 'held'])('A member for which a soak waits still counts when it is %s', (how) => {
+  const { estate, crashing, scale } = inRollout({ waves: WAVES }, ['a-1']);
+  estate.run(10 * MINUTE, () => estate.state === 'Running 1 Soaking');
+  crashing.add('a-1');
+  const one = scale('a-1', 1);
+  estate.run(4 * MINUTE);
+  Object.assign(one, how === 'held' ? { isHeld: true } : { replicas: 0 });
+  estate.run(MINUTE);
+  expect(estate.rollout.status?.pause).toMatchObject({ signal: 'Inconclusive', member: 'fleets/a-1' });
+});
+
+test('Members that fail and members that wake up share one budget', () => {
+  const { estate, crashing, scale } = inRollout({ waves: WAVES, gate: { maxFailing: 1 } }, ['a-1']);
+  estate.run(10 * MINUTE, () => estate.state === 'Running 1 Soaking');
+  crashing.add('a-1').add('own-1');
+  scale('a-1', 1);
+  estate.run(5 * MINUTE);
+  expect(estate.state).toBe('Running 1 Soaking');
+});
