@@ -159,7 +159,11 @@ const application = object('An application, or the deletion of some of its Relea
   hasNewer: optional(
     boolean('The source has changed it since it was held, and that has not ended the hold.'),
   ),
-  lastGood: optional(fleetVersion('The revision to which it can go back.')),
+  lastGood: optional(
+    fleetVersion(
+      'The revision to which it can go back. If it is proven, that is one from before its last change.',
+    ),
+  ),
 });
 export type ApplicationRow = Static<typeof application>;
 

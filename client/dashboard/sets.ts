@@ -10,7 +10,7 @@ import { STATES } from '../../engine/summary/standing.ts';
 import { readyOf } from '../lines/setReady.ts';
 import type { ApplicationLine, SetGrid, Sets } from './protocol.ts';
 import { standingNow } from './rows.ts';
-import { adviceFor, waysOut } from '../sets/waysOut.ts';
+import { adviceFor, waysOut } from '../../engine/sets/waysOut.ts';
 
 const MAX = { rows: 50, columns: 12 };
 const ORDER = Object.keys(STATES);

@@ -376,6 +376,12 @@ export class Fleets {
     const fleet = this.#fleets.get(key);
     const state = fleet && this.#records.rolloutOf(fleet)?.status?.state;
     if (isBusy) return APART_MS;
+    // A command waits for the sources of a set only for some time.
+    if (
+      fleet?.spec.members.releaseSet !== undefined &&
+      this.#records.of(fleet).actions.some(({ status }) => status?.result === undefined)
+    )
+      return APART_MS;
     if (state === 'Running' || state === 'Paused') return AGAIN_MS[state];
     return fleet?.spec.gate?.baseline?.window === undefined ? Infinity : AGAIN_MS.sampling;
   }

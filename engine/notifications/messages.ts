@@ -94,13 +94,27 @@ export function fleetMessage({ metadata }: Fleet, { reason, message, rollout }: 
   };
 }
 
-/** A set announces its first failure, and that it is ready again. */
+/** A set announces its first failure, each application that is newly held or gets a change that waits, and that it is ready again. */
 export function setNews(
   before: ReleaseSetStatus | undefined,
-  { hasFailed }: ReleaseSetStatus,
+  after: ReleaseSetStatus,
 ): ('Failed' | 'Recovered')[] {
-  if (before?.hasFailed === hasFailed) return [];
-  return [hasFailed === true ? 'Failed' : 'Recovered'];
+  if (before?.hasFailed !== after.hasFailed) return [after.hasFailed === true ? 'Failed' : 'Recovered'];
+  // A Release can fail before the deadline at which its application does.
+  const { reason } = conditionOf(before?.conditions, 'Ready') ?? {};
+  const announced = reason === 'ReleasesFailed' && before?.releases?.failed === 1 ? before.notReady?.[0] : '';
+  const applications = after.applications?.filter(({ release }) => release !== announced) ?? [];
+  return troublesIn({ applications }).isSubsetOf(troublesIn(before)) ? [] : ['Failed'];
+}
+
+function troublesIn({ applications = [] }: ReleaseSetStatus = {}): Set<string> {
+  const held = applications.filter(({ state }) => state === 'Failed' || state === 'Stopped');
+  return new Set(
+    held.flatMap(({ name, state, release, hasNewer }) => [
+      JSON.stringify([name, state, release]),
+      ...(hasNewer === true ? [JSON.stringify([name])] : []),
+    ]),
+  );
 }
 
 export function setMessage(

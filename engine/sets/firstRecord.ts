@@ -1,16 +1,21 @@
 import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Release } from '../../api/release.ts';
+import { omit } from '../objects/value.ts';
 import { asGenerated, digestOf, type Revision, revisionNameOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
 import { firstWaveOf } from './firstWave.ts';
 import { goBack } from './goBack.ts';
-import { type Change, digestsOf, isSameContent, type Ledger } from './record.ts';
+import { type Change, digestsOf, isSameContent, type Ledger, type SetRecord } from './record.ts';
 import { nameOf, outcomeOf, type Scene } from './situation.ts';
+
+/** Fields that are no longer read. */
+type Format6 = Partial<Record<'clusters' | 'expeditedBy', string>>;
 
 /** The stored record. A set without one makes it from what exists: its Releases, and a Fleet of format 4. */
 export function openLedger(scene: Scene): Ledger {
-  const { record, revisions, fleet, actions = [] } = scene;
+  const { revisions, fleet, actions = [] } = scene;
+  const record = scene.record && omit(scene.record as SetRecord & Format6, 'clusters', 'expeditedBy');
   const good = record && revisions.get(record.good)?.releases;
   // A set whose generators gave nothing so far is still new.
   if (record !== undefined && (good?.size !== 0 || record.changes.length > 0))

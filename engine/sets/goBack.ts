@@ -2,6 +2,7 @@ import type { Release } from '../../api/release.ts';
 import { digestOf, type Revision, revisionNameOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
 import { earlierContent } from './earlierContent.ts';
+import { isOwnAccount } from './firstWave.ts';
 import { type Change, digestsOf, isSameContent, type Ledger, namesIn, reopened } from './record.ts';
 import { nameOf, type Scene } from './situation.ts';
 
@@ -40,7 +41,42 @@ export function goBack(
     return { ...reopened(change), state: 'Stopped', why, goesBack };
   });
   const goingBack = new Set(changes.filter(({ goesBack }) => goesBack === true).flatMap(namesIn));
-  return { ...ledger, good, changes, returning: ledger.returning?.filter((name) => !goingBack.has(name)) };
+  const returning = ledger.returning?.filter((name) => !goingBack.has(name));
+  // What came before the chosen revision is not on record.
+  const waysBack = ledger.waysBack?.filter(
+    ([name]) => changedIn(scene, name, [ledger.good, good]).length === 0,
+  );
+  return { ...ledger, good, changes, returning, waysBack };
+}
+
+/**
+ * `SetRecord.waysBack` when a rollout has completed. A build for the own accounts does not replace the way back from production's change.
+ * @param good the good content from now on
+ */
+export function waysBackAfter(scene: Scene, ledger: Ledger, good: Ledger['good']): Ledger['waysBack'] {
+  const { applications, revisions, fleet } = scene;
+  const ways = new Map(ledger.waysBack);
+  for (const [name, generated] of applications) {
+    const changed = changedIn(scene, name, [ledger.good, good]);
+    const isOwn = (one: Release): boolean => isOwnAccount(scene, one);
+    if (changed.length === 0 || (changed.every(isOwn) && !generated.every(isOwn))) continue;
+    const version = fleet?.status?.completedVersions?.find((one) =>
+      changed.every((before) => isSameContent(before, revisions.get(one)?.releases.get(nameOf(before)))),
+    );
+    if (version === undefined) ways.delete(name);
+    else ways.set(name, version);
+  }
+  return [...ways];
+}
+
+/** The Releases of an application whose good content changes, as they were. */
+function changedIn(
+  { applications }: Scene,
+  application: string,
+  [before, after]: readonly [Ledger['good'], Ledger['good']],
+): Release[] {
+  const all = (applications.get(application) ?? []).flatMap((one) => before.get(nameOf(one)) ?? []);
+  return all.filter((one) => !isSameContent(one, after.get(nameOf(one))));
 }
 
 /**

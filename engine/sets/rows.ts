@@ -1,4 +1,5 @@
 import { MAX_NAMED_BY_SET } from '../../api/limits.ts';
+import type { Release } from '../../api/release.ts';
 import type { ApplicationRow } from '../../api/set.ts';
 import { defined } from '../objects/value.ts';
 import { installedFirst } from './arrivals.ts';
@@ -6,6 +7,7 @@ import type { SetDecision } from './decide.ts';
 import { courseOf } from './plan.ts';
 import { type Change, isSameContent } from './record.ts';
 import { nameOf, outcomeOf } from './situation.ts';
+import { commandFor } from './waysOut.ts';
 import { closureFor } from './writes.ts';
 
 const ORDER: readonly ApplicationRow['state'][] = ['Failed', 'Stopped', 'RollingOut', 'Waiting', 'Proven'];
@@ -32,16 +34,22 @@ function settledRowIn(decision: SetDecision): (name: string) => ApplicationRow {
   const { scene, record = {} } = decision;
   const closure = closureFor(scene, record);
   const returning = new Set(decision.record?.returning);
+  const waysBack = new Map(decision.record?.waysBack);
+  const { completedVersions = [] } = scene.fleet?.status ?? {};
   return (name) => {
     const row = { name, ...countsOf(decision, name) };
-    return closure !== undefined &&
-      scene.applications.get(name)?.some((one) => returning.has(nameOf(one))) === true
-      ? {
-          ...row,
-          state: 'Waiting',
-          message: `it returns to its good content when the windows allow: ${closure.why}`,
-        }
-      : { ...row, state: 'Proven' };
+    if (
+      closure === undefined ||
+      scene.applications.get(name)?.some((one) => returning.has(nameOf(one))) !== true
+    )
+      return defined({
+        ...row,
+        state: 'Proven',
+        lastGood: completedVersions.find((one) => one === waysBack.get(name)),
+      });
+    const now = commandFor(scene.set.metadata, 'expedite', name);
+    const message = `it returns to its good content when the windows allow: ${closure.why}; or at once with: ${now}`;
+    return { ...row, state: 'Waiting', message: message.slice(0, 1024) };
   };
 }
 
@@ -67,7 +75,12 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
   if (state !== 'Open') {
     const { currentVersion } = scene.fleet?.status ?? {};
     const earlier = scene.revisions.get(currentVersion ?? '')?.releases;
-    const canGoBack = kind === 'Content' && goesBack !== true && wanted.some(([one]) => earlier?.has(one));
+    const hasLeft = (one: Release): boolean =>
+      scene.live.has(nameOf(one)) &&
+      earlier?.has(nameOf(one)) === true &&
+      !isSameContent(scene.live.get(nameOf(one)), earlier.get(nameOf(one)));
+    const canGoBack =
+      kind === 'Content' && goesBack !== true && scene.applications.get(name)?.some(hasLeft) === true;
     return defined({
       ...row,
       state,

@@ -11,6 +11,7 @@ import type { SetDecision } from './decide.ts';
 import { digestOf, revisionNameOf } from '../revisions/revision.ts';
 import { rowsOf } from './rows.ts';
 import { isLeftOut, isOwnFleet, outcomeOf } from './situation.ts';
+import { commandFor } from './waysOut.ts';
 import { isOutage } from '../fleet/state/outage.ts';
 
 export type Verdict = readonly [reason: SetReason, message: string];
@@ -128,7 +129,7 @@ function verdictOf(decision: SetDecision, summary: Summary): Verdict {
     ...approval,
   ];
   const says = (...lines: string[]): string => [...lines, ...notes].join('\n');
-  const stopped = stoppedText(decision.fleet === undefined ? own : undefined, applications);
+  const stopped = stoppedText(set, decision.fleet === undefined ? own : undefined, applications);
   if (stopped.length > 0)
     return [
       'RolloutStopped',
@@ -227,11 +228,22 @@ function approvalText({ pruning, scene: { set, latest } }: SetDecision): string[
 }
 
 /** What does not get on without a decision: the held changes, or else the Fleet itself. */
-function stoppedText(fleet: Fleet | undefined, applications: readonly ApplicationRow[]): string[] {
+function stoppedText(
+  { metadata }: ReleaseSet,
+  fleet: Fleet | undefined,
+  applications: readonly ApplicationRow[],
+): string[] {
   const held = applications.filter(({ isHeld }) => isHeld === true);
-  const lineOf = ({ name, state, release, message = '' }: ApplicationRow): string =>
-    `${name} ${state === 'Failed' ? `has failed${release === undefined ? '' : ` in ${release}`}` : 'is stopped'}: ${message}`;
-  if (held.length > 0 || fleet === undefined) return firstLines(held, NAMED, lineOf);
+  const linesOf = ({ name, state, release, hasNewer, message = '' }: ApplicationRow): string[] => [
+    `${name} ${state === 'Failed' ? `has failed${release === undefined ? '' : ` in ${release}`}` : 'is stopped'}: ${message}`,
+    ...(hasNewer === true && state === 'Stopped' ? [commandFor(metadata, 'resume', name)] : []),
+  ];
+  const others = held.slice(NAMED).map(({ name }) => name);
+  if (held.length > 0 || fleet === undefined)
+    return [
+      ...held.slice(0, NAMED).flatMap(linesOf),
+      ...(others.length > 0 ? [`also held: ${others.join(', ')}`.slice(0, 1024)] : []),
+    ];
   const { spec, status = {} } = fleet;
   const [ready, converged] = [
     conditionOf(status.conditions, 'Ready'),

@@ -27,7 +27,7 @@ export function directWrites(scene: Scene, ledger: Ledger, sources: Sources): Re
       one.kind === 'Install' && !isHeld(one) ? installedFirst(scene, one).map(nameOf) : [],
     ),
   );
-  const returning = new Set(closureFor(scene, ledger) === undefined ? ledger.returning : []);
+  const returning = new Set(closureFor(scene, ledger) === undefined ? ledger.returning : ledger.bypassing);
   const { hold } = fleet?.status ?? {};
   const isFleetGoingBack =
     hold !== undefined && (scene.rollout?.status?.state === undefined || isActive(scene.rollout));

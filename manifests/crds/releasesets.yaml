@@ -1076,7 +1076,7 @@ spec:
                         description: The source has changed it since it was held, and that has not ended the hold.
                       lastGood:
                         type: string
-                        description: The revision to which it can go back.
+                        description: The revision to which it can go back. If it is proven, that is one from before its last change.
                         minLength: 1
                         pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
                         maxLength: 128

@@ -1,52 +1,10 @@
 // Examples for what ends a hold, and for who shares a rollout (docs/reference/sets.md, "With a Fleet"). week.ts mixes them.
 import { describe, expect, test } from 'vitest';
-import type { FleetActionSpec } from '../../../../api/fleet/action.ts';
-import type { ReleaseSet } from '../../../../api/set.ts';
 import { omit } from '../../../../engine/objects/value.ts';
 import { HOUR, MINUTE, START } from '../fleet/server.ts';
 import { FLEET, WITH_APPROVAL } from './addOns.ts';
 import { type Files, Repository } from './repository.ts';
-import { SetWorld } from './world.ts';
-
-const WHILE_SOAKING = 30_000;
-const ignore = () => undefined;
-const images = (image: string | undefined, clusters = ['staging', 'eu', 'us']) =>
-  Object.fromEntries(clusters.map((cluster) => [`web.${cluster}/image`, image]));
-
-/** A set with `web` and `db` at 1 everywhere. */
-async function running(spec: object = {}, repository = new Repository()) {
-  const down = new Set<string>();
-  const deleted: string[] = [];
-  const set = {
-    metadata: { name: 'kura', namespace: 'fleets', generation: 1 },
-    spec: { fleet: FLEET, prune: { orphaned: true, max: 10 }, ...spec },
-  };
-  const world = new SetWorld(set as ReleaseSet, {
-    crashes: (release) => repository.contentOf(release).image === 'bad',
-    obstacleTo: ({ metadata }) => (down.has(metadata.name) ? 'ClusterUnavailable' : undefined),
-    onDelete: ({ metadata }) => deleted.push(metadata.name),
-    ...{ onWrite: ignore, onStatus: ignore },
-  });
-  const push = async (files: Files, ms = 5 * MINUTE) => {
-    repository.commit(files);
-    world.latest = await repository.expand(world.set);
-    world.settle();
-    world.run(ms);
-  };
-  await push({ 'web/image': '1', 'db/image': '1' });
-  const imageOf = (name: string) =>
-    [world.releases.get(name)].map((one) => one && repository.contentOf(one).image);
-  return {
-    ...{ world, repository, down, deleted, push },
-    has: (app: string) => repository.namesOf(app).flatMap(imageOf).join(' '),
-    row: (app: string) => world.set.status?.applications?.find(({ name }) => name === app),
-    act: (verb: FleetActionSpec['verb'], more: Partial<FleetActionSpec> = {}, ms = 5 * MINUTE) => {
-      const name = world.server?.act(verb, more) ?? '';
-      world.run(ms);
-      return world.server?.action(name).status?.result;
-    },
-  };
-}
+import { images, running, WHILE_SOAKING } from './running.ts';
 
 describe.each([
   ['after the deadline', 5 * MINUTE],
@@ -98,7 +56,7 @@ describe('After going back', () => {
 
   test.each<[string, Files]>([
     ['a shared file', { shared: 'a' }],
-    ['one overlay', { 'web.staging/note': 'a' }],
+    ['a note in its base', { 'web/note': 'a' }],
     ['a commit to two applications', { 'web/note': 'a', 'db/note': 'a' }],
   ])('%s waits for a command', async (_, files) => {
     const set = await stopped();
@@ -108,14 +66,14 @@ describe('After going back', () => {
     expect(set.has('web')).toBe('2 2 2');
   });
 
-  test('a label of all Clusters is no new version', async () => {
+  test('a label of all Clusters waits', async () => {
     const set = await stopped();
     Object.assign(set.repository.values, { staging: 'b', eu: 'b', us: 'b' });
     await set.push({});
     expect(set.has('web')).toBe('1 1 1');
   });
 
-  test('a return to the stopped content is no new version', async () => {
+  test('a return to the stopped content waits', async () => {
     const set = await stopped();
     await set.push({ 'web/note': 'a', 'db/note': 'a' });
     await set.push({ 'web/note': undefined });
@@ -123,19 +81,51 @@ describe('After going back', () => {
   });
 
   test.each([
-    ['3', '3 3 3'],
-    ['1', '1 1 1'],
-  ])('the image %s ends the stop, also one of format 5', async (image, expected) => {
-    const set = await stopped();
-    const { record } = set.world;
-    set.world.record = record && {
-      ...omit(record, 'returning', 'orphans', 'clusters'),
-      changes: record.changes.map((change) => omit(change, 'held', 'since')),
-    };
-    await set.push({ shared: 'a' });
-    expect(set.has('web')).toBe('1 1 1');
-    await set.push({ 'web/image': image });
-    expect([set.has('web'), set.row('web')?.state]).toEqual([expected, 'Proven']);
+    ['5', { clusters: undefined }, ['held', 'since']],
+    ['6', { clusters: 'a digest', expeditedBy: 'kura-1' }, []],
+  ] as const)(
+    'a stop of format %s lasts until a resume, or a full revert',
+    async (format, fields, lacking) => {
+      for (const image of ['3', '1']) {
+        const set = await stopped();
+        const { record } = set.world;
+        set.world.record = record && {
+          ...omit(record, 'waysBack', ...(format === '5' ? (['returning', 'orphans'] as const) : [])),
+          ...fields,
+          changes: record.changes.map((change) => omit(change, 'joined', ...lacking)),
+        };
+        await set.push({ 'web/image': image });
+        expect([set.has('web'), set.row('web')?.state]).toEqual([
+          '1 1 1',
+          image === '1' ? 'Proven' : 'Stopped',
+        ]);
+        set.act('Resume', { application: 'web' });
+        expect(set.has('web')).toBe(`${image} ${image} ${image}`);
+        expect(set.world.record).not.toHaveProperty('expeditedBy');
+      }
+    },
+  );
+});
+
+describe('A build for staging', () => {
+  test.each(['3', 'bad'])('with the image %s does not restart or stop a promotion', async (image) => {
+    const set = await running();
+    await set.push(images('2', ['staging']));
+    await set.push(images('2', ['eu', 'us']), 10_000);
+    const { revision } = set.world.set.status ?? {};
+    await set.push(images(image, ['staging']), 0);
+    expect(set.world.set.status?.revision).toBe(revision);
+    set.world.run(5 * MINUTE);
+    expect(set.has('web')).toBe(`${image} 2 2`);
+  });
+
+  test('waits until the canary has proven the change of all', async () => {
+    const set = await running();
+    await set.push(images('2'), 10_000);
+    await set.push(images('3', ['staging']), 10_000);
+    expect(set.has('web')).toBe('2 1 1');
+    set.world.run(5 * MINUTE);
+    expect(set.has('web')).toBe('3 2 2');
   });
 });
 
@@ -182,12 +172,10 @@ describe('A later change', () => {
     ]);
   });
 
-  test('joins one that is expedited, and is expedited too', async () => {
+  test('is not expedited with the one before it', async () => {
     const set = await running();
-    await set.push({ 'web/image': '2' }, 10_000);
     await set.push({ 'db/image': '2' }, 10_000);
     set.act('Expedite', { skipCanary: true }, 20_000);
-    expect([set.has('web'), set.has('db')]).toEqual(['2 2 2', '2 2 2']);
     await set.push({ 'db/image': '3' }, 20_000);
     expect(set.has('db')).toBe('3 2 2');
   });

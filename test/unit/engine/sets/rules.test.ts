@@ -60,6 +60,16 @@ describe('A held change', () => {
     expect(set.has('web')).toBe('bad 1 1 1');
   });
 
+  test('does not keep the good content from a cluster that returns', async () => {
+    const set = await AddOns.running();
+    await set.push({ web: 'bad' });
+    set.clusters.pop();
+    await set.push({});
+    set.clusters.push('us');
+    await set.push({});
+    expect([set.has('web'), set.row('web')?.state]).toEqual(['bad 1 1', 'Failed']);
+  });
+
   test('goes back alone, by the revision in its row', async () => {
     const set = await AddOns.running();
     await set.push({ web: 'bad', db: '2' });

@@ -45,6 +45,8 @@ export class SetWorld {
   server: Server | undefined;
   /** Undefined while a generator fails. */
   latest: Latest | undefined;
+  /** What the source has, if the set has not polled it yet. A resume or an expedite makes it read that. */
+  pushed: Latest | undefined;
   /** The controller is killed after each write. */
   isKilled = false;
   record: SetRecord | undefined;
@@ -68,6 +70,9 @@ export class SetWorld {
   /** One reconcile of the set. @returns whether it has written anything but its status */
   reconcile(): boolean {
     const { set, server, record } = this;
+    const isAsked = ({ spec, status }: FleetAction) =>
+      status === undefined && /Resume|Expedite/.test(spec.verb);
+    if (this.pushed !== undefined && server?.list<FleetAction>('FleetAction').some(isAsked)) this.poll();
     const inputs = this.#inputs();
     if (this.nowMs < this.#rest.untilMs && inputs.every((one, at) => one === this.#rest.inputs[at]))
       return false;
@@ -116,6 +121,11 @@ export class SetWorld {
       if (!revisions.has(version) && !store.some((one) => one.version === version))
         this.store.delete(version);
     return writes.length > 0 || decision.pruning.requeueAt === situation.now.getTime();
+  }
+
+  poll(): void {
+    this.latest = this.pushed ?? this.latest;
+    this.pushed = undefined;
   }
 
   #inputs(): unknown[] {
@@ -285,7 +295,8 @@ class Server extends FleetServer {
 
   protected observeMembers(): Member[] {
     const { set, record, store, releases, watcher } = this.#world;
-    this.#view = record && viewOf(this.fleet, releases, { set, record, revisions: store });
+    const readFor = this.#world.pushed && '';
+    this.#view = record && viewOf(this.fleet, releases, { set, record, readFor, revisions: store });
     if (this.#view === undefined) throw new Error('the revision of the Fleet is not stored');
     this.surroundings = { ofSet: this.#view.ofSet };
     return Array.from(this.#view.affected, ([release, place]) => {

@@ -1,0 +1,168 @@
+// Checks `fleet resume`, `expedite` and `set-version` on the Fleet of a set (docs/reference/sets.md, "Commands"). The Fleet records the answer,
+// and learn.ts carries it out.
+import type { FleetAction } from '../../api/fleet/action.ts';
+import { firstLines } from '../../api/text.ts';
+import { closedWindow, needsAgain } from '../fleet/actions.ts';
+import { isOutage } from '../fleet/state/outage.ts';
+import { type Answer, currentRollout, isActive, type Situation } from '../fleet/state/situation.ts';
+import { type Commanded, movesOf, movesOfVersion } from './moves.ts';
+import { applicationsOf, reachOf, returningIn, takesRollout } from './reach.ts';
+import { isHeld } from './record.ts';
+
+/** How long a command waits for the set to read its sources. */
+const SOURCES_MS = 30_000;
+
+const listOf = (names: Iterable<string>): string => firstLines([...new Set(names)], 10).join(', ') || 'none';
+
+/** @returns undefined if the command is about the whole rollout, which the Fleet changes itself */
+export function answerTo(set: Commanded, situation: Situation, action: FleetAction): Answer | undefined {
+  const { verb, application } = action.spec;
+  if (verb === 'SetVersion') return setVersion(set, situation, action);
+  if (verb !== 'Resume' && verb !== 'Expedite')
+    return application === undefined ? undefined : { refused: WITH_APPLICATION };
+  if (awaitsSources(set, situation, action)) return 'later';
+  return unknown(set, application) ?? (verb === 'Resume' ? resume : expedite)(set, situation, action);
+}
+
+const WITH_APPLICATION = '--application works with resume, expedite and set-version --expedite';
+
+/** A resume or an expedite often follows a push. A stop that is asked for meanwhile does not wait behind it. */
+function awaitsSources(
+  { readFor }: Commanded,
+  { actions, now }: Situation,
+  { metadata }: FleetAction,
+): boolean {
+  const { uid, creationTimestamp = '' } = metadata;
+  return (
+    (readFor ?? uid) !== uid &&
+    now.getTime() - Date.parse(creationTimestamp) < SOURCES_MS &&
+    !actions.some(
+      ({ spec, status }) => status?.result === undefined && ['Pause', 'Abort'].includes(spec.verb),
+    )
+  );
+}
+
+function unknown({ ledger }: Commanded, application: string | undefined): Answer | undefined {
+  const known = applicationsOf(ledger);
+  return application === undefined || known.includes(application)
+    ? undefined
+    : { refused: `the set has no application ${application}, but: ${listOf(known)}` };
+}
+
+function heldIn({ ledger }: Commanded): string[] {
+  return ledger.changes.filter(isHeld).map(({ name }) => name);
+}
+
+function resume(set: Commanded, situation: Situation, { spec }: FleetAction): Answer | undefined {
+  const { application, acceptLevels } = spec;
+  const names = [...reachOf(spec, set.ledger, { ...set, now: situation.now }).keys()].map(({ name }) => name);
+  const isPaused = application === undefined && currentRollout(situation)?.status?.state === 'Paused';
+  if (isPaused && names.length === 0 && set.isOver)
+    return { done: 'the source has replaced the paused change' };
+  if (isPaused && !set.isOver) return undefined;
+  const held = heldIn(set);
+  if (names.length > 0)
+    return acceptLevels === true
+      ? { refused: '--accept-levels works only for a paused rollout, without --application' }
+      : { done: `${listOf(names)} is tried again, from its first wave on` };
+  if (application !== undefined)
+    return { refused: `${application} has neither failed nor been stopped; these have: ${listOf(held)}` };
+  const advice =
+    held.length === 0 ? '' : `; to roll out what is held, name one of ${listOf(held)} with --application`;
+  return { refused: `nothing is paused${advice}` };
+}
+
+function expedite(set: Commanded, situation: Situation, action: FleetAction): Answer | undefined {
+  const { ledger, version } = set;
+  const { application } = action.spec;
+  const rollout = currentRollout(situation);
+  const { state, pause } = rollout?.status ?? {};
+  const moves =
+    state === 'Running' ||
+    (state === 'Paused' && (isOutage(pause) || rollout?.spec.completedBefore === true));
+  const isOfUser = situation.fleet.status?.hold !== undefined;
+  if (moves && isOfUser && application === undefined) return undefined;
+  const reach = reachOf(action.spec, ledger, { ...set, now: situation.now });
+  const [changes, returning] = [[...reach.keys()], returningIn(ledger, application)];
+  const names = new Set([...changes.map(({ name }) => name), ...returning.values()]);
+  const isRollout = !isOfUser && !set.isReplaced && takesRollout(reach, ledger.changes, version);
+  if (names.size === 0 || (isRollout && !moves)) {
+    const held = heldIn(set);
+    const advice = held.length === 0 ? '' : `; only fleet resume rolls out what is held: ${listOf(held)}`;
+    return { refused: `no change of ${application ?? 'the set'} is on its way${advice}` };
+  }
+  const isOneCommit = returning.size === 0 && new Set(changes.map(({ since }) => since)).size === 1;
+  if (names.size > 1 && !isOneCommit)
+    return {
+      refused: `several applications are on their way: name one of ${listOf(names)} with --application`,
+    };
+  if (isRollout) return undefined;
+  return (
+    closedWindow(situation, action) ?? { done: `${listOf(names)} is expedited, before all other changes` }
+  );
+}
+
+function setVersion(set: Commanded, situation: Situation, action: FleetAction): Answer | undefined {
+  const { version = '', application, expedite: isAtOnce = false } = action.spec;
+  const { completedVersions: completed = [], hold, version: wanted } = situation.fleet.status ?? {};
+  const rollout = currentRollout(situation);
+  const isStored = set.revisions.has(version);
+  if (application === undefined) {
+    if (!isStored)
+      return {
+        refused: `${version} is no stored revision of the set: use one of ${listOf(set.revisions.keys())}`,
+      };
+    if (version !== wanted || rollout === undefined) return withoutEffect(set, action);
+    if (needsAgain(situation, rollout) || (isAtOnce && isActive(rollout))) return undefined;
+    if (isActive(rollout)) return { refused: `${version} is being rolled out already` };
+    return (
+      withoutEffect(set, action) ??
+      closedWindow(situation, action) ?? { done: `its set goes back to ${version}` }
+    );
+  }
+  if (!isAtOnce) return { refused: WITH_APPLICATION };
+  if (!completed.includes(version) || !isStored)
+    return (
+      unknown(set, application) ?? {
+        refused: `one application can only go back to a completed revision: ${listOf(completed)}`,
+      }
+    );
+  if (hold !== undefined && (rollout === undefined || isActive(rollout)))
+    return {
+      refused: `all applications are on their way to ${hold.version}: wait for that rollout, or abort it`,
+    };
+  return (
+    unknown(set, application) ??
+    withoutEffect(set, action) ??
+    closedWindow(situation, action) ?? { done: `${application} goes back to ${version}` }
+  );
+}
+
+/** A revision has an effect if a Release lacks it, if it stops a change, or if it is unproven and so gets a rollout. */
+function withoutEffect(set: Commanded, { spec }: FleetAction): Answer | undefined {
+  const { version = '', application } = spec;
+  const { completedVersions = [], hold } = set.fleet.status ?? {};
+  const stops = set.ledger.changes.some(
+    (one) => (application ?? one.name) === one.name && one.kind !== 'Install' && !isHeld(one),
+  );
+  const isUnderWay = application === undefined && hold !== undefined && hold.version !== version;
+  if (stops || isUnderWay || !completedVersions.includes(version) || movesOfVersion(set, spec).length > 0)
+    return undefined;
+  const { name, namespace = '' } = set.fleet.metadata;
+  return {
+    refused: `${application ?? 'each Release'} has the content of ${version} already; for the way back, run: kubectl convoy set why ${name} -n ${namespace}`,
+  };
+}
+
+/** The lines that follow the result of a command. */
+export function changesText(set: Commanded, { spec }: FleetAction, now: Date): string {
+  if (spec.verb !== 'Resume' && spec.verb !== 'Expedite' && spec.verb !== 'SetVersion') return '';
+  const moves = spec.verb === 'SetVersion' ? movesOfVersion(set, spec) : movesOf(set, spec, now);
+  return moves.length === 0
+    ? '; no Release gets other content'
+    : ['. These Releases change:', ...firstLines(moves.toSorted(), NAMED).map((line) => `  ${line}`)].join(
+        '\n',
+      );
+}
+
+const NAMED = 50;

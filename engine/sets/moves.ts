@@ -1,0 +1,89 @@
+// Which Releases a command changes, from which commit to which.
+import type { FleetActionSpec } from '../../api/fleet/action.ts';
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import type { Release } from '../../api/release.ts';
+import { digestOf, originIn, revisionNameOf } from '../revisions/revision.ts';
+import { applicationsIn } from './applications.ts';
+import { contentAt } from './goBack.ts';
+import { reachOf, returningIn } from './reach.ts';
+import { type Change, isHeld, isSameContent, type Ledger } from './record.ts';
+import { isLeftOut, type Revisions } from './situation.ts';
+
+/** A set, as its Fleet sees it at a command. */
+export interface Commanded {
+  fleet: Fleet;
+  live: ReadonlyMap<string, Release>;
+  ledger: Ledger;
+  revisions: Revisions;
+  /** The version of the Fleet's rollout. `isOver`: the set is about to want another one. `isReplaced`: that, or it holds a change of it. */
+  version: string | undefined;
+  isOver: boolean;
+  isReplaced: boolean;
+  /** The UID of the last resume or expedite for which the set has read its sources; undefined if none has to wait for that. */
+  readFor: string | undefined;
+}
+
+/** One line for each Release that `set-version` changes. */
+export function movesOfVersion(
+  set: Commanded,
+  { version = '', application }: Partial<FleetActionSpec>,
+): string[] {
+  const { ledger, live, revisions } = set;
+  const revision = revisions.get(version);
+  const content = revision === undefined ? new Map<string, Release>() : contentAt(set, ledger.good, revision);
+  const applicationOf = applicationsIn(content);
+  return [...content].flatMap(([name, next]) =>
+    live.has(name) && (application === undefined || application === applicationOf(next))
+      ? lineFor(set, name, { next, version })
+      : [],
+  );
+}
+
+/** The same for a resume or an expedite. */
+export function movesOf(set: Commanded, spec: FleetActionSpec, now: Date): string[] {
+  const { fleet, ledger, revisions, version } = set;
+  const reach = reachOf(spec, ledger, { ...set, now });
+  const { hold } = fleet.status ?? {};
+  if (hold !== undefined && spec.application === undefined && reach.size === 0)
+    return movesOfVersion(set, { version: hold.version });
+  const isGoingOn = (one: Change): boolean => !isHeld(one) && (set.isOver || one.plan === version);
+  const taken =
+    reach.size > 0 || spec.verb === 'Expedite'
+      ? [...reach.values()]
+      : ledger.changes.filter(isGoingOn).map(({ wanted }) => wanted);
+  const returning = spec.verb === 'Expedite' ? [...returningIn(ledger, spec.application).keys()] : [];
+  const wanted = new Map([
+    ...taken.flat(),
+    ...returning.map((name) => [name, digestOf(ledger.good.get(name)) ?? ''] as const),
+  ]);
+  return [...wanted].flatMap(([name, digest]) => {
+    if (digest === '') return set.live.has(name) ? `${name}: is deleted` : [];
+    const from = revisions.values().find(({ releases }) => digestOf(releases.get(name)) === digest);
+    const next = from?.releases.get(name);
+    return from === undefined || next === undefined
+      ? []
+      : lineFor(set, name, { next, version: from.version });
+  });
+}
+
+function lineFor(
+  { live }: Commanded,
+  name: string,
+  { next, version }: { next: Release; version: string },
+): string[] {
+  const release = live.get(name);
+  if (release === undefined) return [`${name}: is created at ${pinsOf(next) ?? originIn(version)}`];
+  if (isSameContent(release, next)) return [];
+  const [from, to] =
+    pinsOf(release) === pinsOf(next) ? [revisionNameOf(release), version] : [pinsOf(release), pinsOf(next)];
+  const note = isLeftOut(release) ? ', when it is no longer pinned or suspended' : '';
+  return [`${name}: ${from ?? 'its own source'} → ${to ?? version}${note}`];
+}
+
+/** The commits, versions or digests at which a set has pinned its sources. If they stay, only the revisions tell two contents apart. */
+function pinsOf({ spec: { source, content } }: Release): string | undefined {
+  const pins = [source, content?.helm?.valuesSource].flatMap(
+    (one) => one?.git?.commit?.slice(0, 7) ?? one?.chart?.version ?? one?.oci?.digest?.slice(0, 19) ?? [],
+  );
+  return pins.join('+') || undefined;
+}
