@@ -104,7 +104,8 @@ export function setNews(
   const { reason } = conditionOf(before?.conditions, 'Ready') ?? {};
   const announced = reason === 'ReleasesFailed' && before?.releases?.failed === 1 ? before.notReady?.[0] : '';
   const applications = after.applications?.filter(({ release }) => release !== announced) ?? [];
-  return troublesIn({ applications }).isSubsetOf(troublesIn(before)) ? [] : ['Failed'];
+  const known = troublesIn(before);
+  return [...troublesIn({ applications })].every((one) => known.has(one)) ? [] : ['Failed'];
 }
 
 function troublesIn({ applications = [] }: ReleaseSetStatus = {}): Set<string> {

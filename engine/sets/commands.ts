@@ -6,7 +6,7 @@ import { closedWindow, needsAgain } from '../fleet/actions.ts';
 import { isOutage } from '../fleet/state/outage.ts';
 import { type Answer, currentRollout, isActive, type Situation } from '../fleet/state/situation.ts';
 import { type Commanded, movesOf, movesOfVersion } from './moves.ts';
-import { applicationsOf, reachOf, returningIn, takesRollout } from './reach.ts';
+import { applicationsOf, type Reach, reachOf, returningIn, takesRollout, withdrawnIn } from './reach.ts';
 import { isHeld } from './record.ts';
 
 /** How long a command waits for the set to read its sources. */
@@ -27,14 +27,11 @@ export function answerTo(set: Commanded, situation: Situation, action: FleetActi
 const WITH_APPLICATION = '--application works with resume, expedite and set-version --expedite';
 
 /** A resume or an expedite often follows a push. A stop that is asked for meanwhile does not wait behind it. */
-function awaitsSources(
-  { readFor }: Commanded,
-  { actions, now }: Situation,
-  { metadata }: FleetAction,
-): boolean {
+function awaitsSources({ read }: Commanded, { actions, now }: Situation, { metadata }: FleetAction): boolean {
   const { uid, creationTimestamp = '' } = metadata;
   return (
-    (readFor ?? uid) !== uid &&
+    read !== undefined &&
+    read.for !== uid &&
     now.getTime() - Date.parse(creationTimestamp) < SOURCES_MS &&
     !actions.some(
       ({ spec, status }) => status?.result === undefined && ['Pause', 'Abort'].includes(spec.verb),
@@ -53,9 +50,13 @@ function heldIn({ ledger }: Commanded): string[] {
   return ledger.changes.filter(isHeld).map(({ name }) => name);
 }
 
-function resume(set: Commanded, situation: Situation, { spec }: FleetAction): Answer | undefined {
+function resume(set: Commanded, situation: Situation, action: FleetAction): Answer | undefined {
+  const { spec } = action;
   const { application, acceptLevels } = spec;
-  const names = [...reachOf(spec, set.ledger, { ...set, now: situation.now }).keys()].map(({ name }) => name);
+  const reach = reachOf(spec, set.ledger, { ...set, now: situation.now });
+  const names = [...reach.keys()].map(({ name }) => name);
+  const doubt = ofWithdrawn(set, action, reach);
+  if (doubt !== undefined) return doubt;
   const isPaused = application === undefined && currentRollout(situation)?.status?.state === 'Paused';
   if (isPaused && names.length === 0 && set.isOver)
     return { done: 'the source has replaced the paused change' };
@@ -70,6 +71,22 @@ function resume(set: Commanded, situation: Situation, { spec }: FleetAction): An
   const advice =
     held.length === 0 ? '' : `; to roll out what is held, name one of ${listOf(held)} with --application`;
   return { refused: `nothing is paused${advice}` };
+}
+
+/** A user who has just pushed a fix does not mean the content that has done harm. */
+function ofWithdrawn(set: Commanded, action: FleetAction, reach: Reach): Answer | undefined {
+  const withdrawn = withdrawnIn(reach, set.ledger);
+  if (withdrawn.length === 0) return undefined;
+  const what = `${listOf(withdrawn)} would get the content that you went back from`;
+  if (isUnread(set, action))
+    return { refused: `the set has not read its source, so ${what}: try again when the source answers` };
+  return reach.keys().some(({ isOvertaken }) => isOvertaken === true)
+    ? { refused: `the latest commit needs no resume, and ${what}: if you want that, run the command again` }
+    : undefined;
+}
+
+function isUnread({ read }: Commanded, { metadata }: FleetAction): boolean {
+  return read !== undefined && (read.for !== metadata.uid || !read.hasAnswer);
 }
 
 function expedite(set: Commanded, situation: Situation, action: FleetAction): Answer | undefined {
@@ -155,14 +172,20 @@ function withoutEffect(set: Commanded, { spec }: FleetAction): Answer | undefine
 }
 
 /** The lines that follow the result of a command. */
-export function changesText(set: Commanded, { spec }: FleetAction, now: Date): string {
+export function changesText(set: Commanded, action: FleetAction, now: Date): string {
+  const { spec } = action;
   if (spec.verb !== 'Resume' && spec.verb !== 'Expedite' && spec.verb !== 'SetVersion') return '';
   const moves = spec.verb === 'SetVersion' ? movesOfVersion(set, spec) : movesOf(set, spec, now);
+  const doubt =
+    spec.verb !== 'SetVersion' && isUnread(set, action)
+      ? '; the set has not read its source, and uses its last fetch'
+      : '';
   return moves.length === 0
-    ? '; no Release gets other content'
-    : ['. These Releases change:', ...firstLines(moves.toSorted(), NAMED).map((line) => `  ${line}`)].join(
-        '\n',
-      );
+    ? `${doubt}; no Release gets other content`
+    : [
+        `${doubt}. These Releases change:`,
+        ...firstLines(moves.toSorted(), NAMED).map((line) => `  ${line}`),
+      ].join('\n');
 }
 
 const NAMED = 50;

@@ -19,8 +19,10 @@ export interface Commanded {
   version: string | undefined;
   isOver: boolean;
   isReplaced: boolean;
-  /** The UID of the last resume or expedite for which the set has read its sources; undefined if none has to wait for that. */
-  readFor: string | undefined;
+  /** The last resume or expedite for which the set has asked its sources, by UID; undefined if none has to wait for that. */
+  read: { for: string; hasAnswer: boolean } | undefined;
+  /** The revision of the last expansion. */
+  generated: string | undefined;
 }
 
 /** One line for each Release that `set-version` changes. */
@@ -56,9 +58,12 @@ export function movesOf(set: Commanded, spec: FleetActionSpec, now: Date): strin
     ...taken.flat(),
     ...returning.map((name) => [name, digestOf(ledger.good.get(name)) ?? ''] as const),
   ]);
+  // Several commits can have the same content for a Release. A new rollout takes the latest.
+  const preferred = set.isOver || spec.application !== undefined ? set.generated : version;
+  const candidates = [revisions.get(preferred ?? ''), ...revisions.values()];
   return [...wanted].flatMap(([name, digest]) => {
     if (digest === '') return set.live.has(name) ? `${name}: is deleted` : [];
-    const from = revisions.values().find(({ releases }) => digestOf(releases.get(name)) === digest);
+    const from = candidates.find((one) => digestOf(one?.releases.get(name)) === digest);
     const next = from?.releases.get(name);
     return from === undefined || next === undefined
       ? []

@@ -5,6 +5,7 @@ import { defined } from '../objects/value.ts';
 import { installedFirst } from './arrivals.ts';
 import type { SetDecision } from './decide.ts';
 import { courseOf } from './plan.ts';
+import { reachOf } from './reach.ts';
 import { type Change, isSameContent } from './record.ts';
 import { nameOf, outcomeOf } from './situation.ts';
 import { commandFor } from './waysOut.ts';
@@ -86,6 +87,7 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
       state,
       message: hasNewer === true ? `${why ?? ''}; a newer change waits` : why,
       hasNewer,
+      hasHotfix: hasHotfix(decision, change) || undefined,
       release,
       lastGood: canGoBack ? currentVersion : undefined,
       isHeld: true,
@@ -117,4 +119,13 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
     state: 'Waiting',
     message: waiting?.get(name)?.slice(0, 1024) ?? 'the Fleet is paused, or busy with another rollout',
   };
+}
+
+function hasHotfix({ scene, record }: SetDecision, change: Change): boolean {
+  const good = scene.revisions.get(record?.good ?? '')?.releases ?? new Map<string, Release>();
+  const command = { verb: 'Expedite', application: change.name } as const;
+  return (
+    change.state === 'Failed' &&
+    reachOf(command, { good, changes: [change] }, { ...scene, version: undefined }).size > 0
+  );
 }

@@ -17,11 +17,11 @@ export function commandFor(
 /** The commands that take an application on, past its failed Releases, or back. */
 export function waysOut(
   set: ReleaseSet['metadata'],
-  { name, state, hasNewer, lastGood }: ApplicationRow,
+  { name, hasHotfix, lastGood }: ApplicationRow,
 ): { on: string; past?: string; back?: string } {
   return {
     on: commandFor(set, 'resume', name),
-    ...(state === 'Failed' && hasNewer === true && { past: commandFor(set, 'expedite', name) }),
+    ...(hasHotfix === true && { past: commandFor(set, 'expedite', name) }),
     ...(lastGood !== undefined && { back: commandFor(set, 'set-version', name, `${lastGood} --expedite `) }),
   };
 }

@@ -90,6 +90,13 @@ describe('expedite', () => {
     expect([set.has('web'), set.row('web')?.state]).toEqual(['bad 2 2', 'Failed']);
   });
 
+  test('is not advised if production has the failed change too', async () => {
+    const set = await running();
+    await set.push({ 'web/image': 'bad' });
+    await set.push({ 'web.eu/note': 'a' });
+    expect(why(set)).not.toContain('Hotfix');
+  });
+
   test.each([
     [true, '1 1 1'],
     [false, '1 bad 1'],
@@ -121,6 +128,56 @@ describe('resume', () => {
     ]);
   });
 
+  test('after a further build for staging returns the withdrawn version only when it is repeated', async () => {
+    const set = await running();
+    const version = set.world.set.status?.revision ?? '';
+    await set.push(images('2'));
+    set.act('SetVersion', { version, expedite: true, application: 'web' });
+    for (const image of ['3', '4', '5']) {
+      await set.push(images(image, ['staging']));
+      set.act('Resume', { application: 'web' });
+      expect(set.has('web')).toBe(`${image} 1 1`);
+    }
+    expect(set.answer()).toMatch(/^Refused: .* web.eu, web.us .* run the command again/);
+    set.act('Resume', { application: 'web' });
+    expect(set.has('web')).toBe('5 2 2');
+  });
+
+  test('does not return a withdrawn version while the source is not read', async () => {
+    const set = await running();
+    const version = set.world.set.status?.revision ?? '';
+    await set.push(images('2'));
+    set.act('SetVersion', { version, expedite: true, application: 'web' });
+    set.world.pushed = set.world.latest;
+    set.world.poll = () => undefined;
+    set.act('Resume', { application: 'web' });
+    expect([set.has('web'), set.answer()]).toEqual(['1 1 1', expect.stringMatching(/^Refused: .* source/)]);
+  });
+
+  test('after a pause too, gives staging its fix alone', async () => {
+    const set = await running();
+    await set.push(images('2'), WHILE_SOAKING);
+    set.act('Pause', {}, 10_000);
+    await set.push(images('3', ['staging']));
+    set.act('Resume', { application: 'web' });
+    expect(set.has('web')).toBe('3 1 1');
+  });
+
+  test('is still needed after a revert of a part of what is paused', async () => {
+    const set = await running();
+    await set.push(images('2'), WHILE_SOAKING);
+    set.act('Pause', {}, 10_000);
+    await set.push(images(undefined, ['staging']));
+    await set.push({ 'db/image': '2' });
+    expect([set.has('db'), set.row('db')?.message]).toEqual([
+      '1 1 1',
+      expect.stringContaining('fleet resume kura -n fleets'),
+    ]);
+    set.act('Resume');
+    await set.push({ 'db/image': '3' });
+    expect([set.has('web'), set.has('db')]).toEqual(['1 1 1', '3 3 3']);
+  });
+
   test('without a name ends a pause, which no build has ended, and not an abort', async () => {
     const set = await running();
     await set.push({ 'web/image': '2' }, WHILE_SOAKING);
@@ -142,7 +199,7 @@ describe('resume', () => {
     set.world.poll = () => undefined;
     expect(set.act('Resume', {}, 20_000)).toBeUndefined();
     set.world.run(20_000);
-    expect(set.answer()).toMatch(/^Done/);
+    expect(set.answer()).toMatch(/^Done: .* has not read its source/);
   });
 });
 

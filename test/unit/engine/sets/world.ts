@@ -295,8 +295,8 @@ class Server extends FleetServer {
 
   protected observeMembers(): Member[] {
     const { set, record, store, releases, watcher } = this.#world;
-    const readFor = this.#world.pushed && '';
-    this.#view = record && viewOf(this.fleet, releases, { set, record, readFor, revisions: store });
+    const read = this.#world.pushed && { for: '', hasAnswer: true };
+    this.#view = record && viewOf(this.fleet, releases, { set, record, read, revisions: store });
     if (this.#view === undefined) throw new Error('the revision of the Fleet is not stored');
     this.surroundings = { ofSet: this.#view.ofSet };
     return Array.from(this.#view.affected, ([release, place]) => {
