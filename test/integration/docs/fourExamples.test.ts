@@ -1,4 +1,4 @@
-// Runs the commands of docs/guides/plugin-and-webhooks.md as they are written.
+// Runs the commands of the guide to the plugin and the webhooks as they are written.
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { useTourCluster } from '../../e2e/tourCluster.ts';
