@@ -68,6 +68,8 @@ function resume(set: Commanded, situation: Situation, action: FleetAction): Answ
       : { done: `${listOf(names)} is tried again, from its first wave on` };
   if (application !== undefined)
     return { refused: `${application} has neither failed nor been stopped; these have: ${listOf(held)}` };
+  if (set.ledger.changes.some(({ keepsPause }) => keepsPause === true))
+    return { done: 'the pause has ended' };
   const advice =
     held.length === 0 ? '' : `; to roll out what is held, name one of ${listOf(held)} with --application`;
   return { refused: `nothing is paused${advice}` };
