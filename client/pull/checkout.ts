@@ -4,8 +4,8 @@ import { API_VERSION } from '../../api/group.ts';
 import type { Source } from '../../api/release.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { parseGitUrl } from '../../engine/source/gitUrl.ts';
-import { hasPath, repositoryPath } from '../../engine/source/pushes.ts';
+import { isSameRepository, parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { repositoryPath } from '../../engine/source/pushes.ts';
 import { CliProblem } from '../base/problem.ts';
 import { type Commit, commitOf } from './commit.ts';
 import { Git } from './git.ts';
@@ -96,17 +96,6 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
   };
   const mentioning = await mentioningIn({ base, head }, files);
   return { git, base, head, changed: files.changed, branch: merged, mentioning, follows, commitFor };
-}
-
-/** The cluster may know the host by another name. On one host, HTTPS may have a prefix that ssh has not, such as `/scm`. */
-function isSameRepository(address: string, remote: string): boolean {
-  const [one, other] = [parseGitUrl(address), parseGitUrl(remote)];
-  const path = repositoryPath(other?.pathname ?? '');
-  if (path === undefined || !hasPath(address, path)) return false;
-  return (
-    [path, `scm/${path}`].includes(repositoryPath(one?.pathname ?? '') ?? '') ||
-    (one?.hostname === other?.hostname && path.includes('/'))
-  );
 }
 
 /** What a source may mean, in the order in which the controller looks (source/remote/git.ts). */

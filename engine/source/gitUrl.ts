@@ -1,3 +1,5 @@
+import { hasPath, repositoryPath } from './pushes.ts';
+
 /** `git@github.com:team/shop.git`, which git reads as an address for ssh. */
 const SCP = /^([\w.-]+@[a-z\d][a-z\d.-]*):(?!\/\/)\/?(.+)$/i;
 
@@ -16,3 +18,14 @@ export function hasCredentials(address: string): boolean {
 
 /** The start of the id of a commit, as `git log --oneline` prints it. A branch or tag can have such a name too. */
 export const SHORT_COMMIT = /^[\da-f]{7,39}$/;
+
+/** The cluster may know the host by another name. On one host, HTTPS may have a prefix that ssh has not, such as `/scm`. */
+export function isSameRepository(address: string, remote: string): boolean {
+  const [one, other] = [parseGitUrl(address), parseGitUrl(remote)];
+  const path = repositoryPath(other?.pathname ?? '');
+  if (path === undefined || !hasPath(address, path)) return false;
+  return (
+    [path, `scm/${path}`].includes(repositoryPath(one?.pathname ?? '') ?? '') ||
+    (one?.hostname === other?.hostname && path.includes('/'))
+  );
+}

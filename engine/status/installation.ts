@@ -23,6 +23,8 @@ export interface FoundInstallation {
   latest?: number;
   /** Whether its objects are those of the wanted input. */
   isSame: boolean;
+  /** A hook after its install has failed. */
+  owesPostInstall?: boolean;
 }
 
 export const CHART_FORMAT = 5;
@@ -48,6 +50,7 @@ export function occasionOf(
   if (found === undefined || isInstalling(status, wanted.installation))
     return { revision: 1, hooks: 'Install', format };
   const { revision, latest = revision, isSame } = found;
+  if (found.owesPostInstall === true) return { revision: latest + 1, hooks: 'UpgradeAndPostInstall', format };
   // A rollback puts its objects on a new target without hooks, so they do not show that their version has run there.
   const hasRun = isSame && appliedRender(status)?.lost !== true;
   return hasRun ? { revision, hooks: 'None', format } : { revision: latest + 1, hooks: 'Upgrade', format };

@@ -80,7 +80,8 @@ export async function upgradePrograms(
   await applyObjects(client, sized, { ...options, mayTake: /\.args$/ });
 }
 
-async function withOwnSize(
+/** The Deployment with the replicas and resources that users have set. */
+export async function withOwnSize(
   client: KubeClient,
   program: KubeObject,
   signal: AbortSignal,

@@ -16,11 +16,13 @@ import { isAlreadyExists, unless, unlessGone } from '../../kube/transport/errors
 import { reviewRelease } from '../../engine/admission/release.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { bring, type Change, requireVersion } from './bring.ts';
+import { type Clone, mergeAdvice, readClone, refuseOtherBranch, refuseOtherRepository } from './clone.ts';
 import { findPrograms } from './deployments.ts';
 import { GitFiles } from './gitFiles.ts';
 import { LOGIN_SECRET, loginOf } from './gitLogin.ts';
 import { requireNamespaces } from './namespaces.ts';
 import { applyObjects, applyThroughWebhook, resourceOf, untilObjects } from './objects.ts';
+import { ownSettingsOf } from './ownSettings.ts';
 import {
   merged,
   type Plan,
@@ -39,27 +41,41 @@ import { Problems } from '../../engine/objects/errors.ts';
 
 type Place = NonNullable<InstallRecord['git']>;
 
+/** The clone in which the command runs, and what the cluster follows. */
+interface Workplace {
+  files: GitFiles;
+  clone: Clone;
+  place: Place;
+  branch: string | undefined;
+}
+
 export async function throughGit(change: Change): Promise<void> {
   const { flags, io } = change.call;
-  const place = await (flags.fromGit === undefined ? followedPlace(change) : placeOf(change));
+  const { branch, ...place } = await (flags.fromGit === undefined ? followedPlace(change) : placeOf(change));
   const files = await GitFiles.open(place, io.env);
-  await (flags.fromGit === undefined ? rewriteFiles : bootstrap)(change, files, place);
+  const clone = await readClone(io.env);
+  refuseOtherRepository(clone, place.url);
+  await (flags.fromGit === undefined ? rewriteFiles : bootstrap)(change, { files, clone, place, branch });
 }
 
 /** Only the live root says which folder is this cluster's. A file may have been copied from another cluster, or moved. */
-async function followedPlace({ session: { client }, before }: Change): Promise<Place> {
+async function followedPlace({
+  session: { client },
+  before,
+}: Change): Promise<Place & Pick<Workplace, 'branch'>> {
   const namespace = before?.settings.namespace ?? '';
   const root = await client.get<Release>(RESOURCES.Release, { namespace, name: ROOT_NAME }).catch(unlessGone);
   const { source, content } = root?.spec ?? {};
   const path = safePath(content?.path ?? '');
-  if (source?.git !== undefined && path !== undefined) return { url: source.git.url, path: path || '.' };
+  if (source?.git !== undefined && path !== undefined)
+    return { url: source.git.url, path: path || '.', branch: source.git.branch };
   throw new CliProblem(
     `this installation is kept in Git, but no Release ${ROOT_NAME} in ${namespace} says in which folder, so nothing was changed`,
     { hints: ['bring it back: kubectl convoy install --from-git URL --path FOLDER'] },
   );
 }
 
-function placeOf({ call: { flags } }: Change): Place {
+function placeOf({ call: { flags } }: Change): Place & Pick<Workplace, 'branch'> {
   const { fromGit: url = '' } = flags;
   const path = flags.path === undefined ? undefined : safePath(flags.path);
   if (path === undefined)
@@ -72,22 +88,21 @@ function placeOf({ call: { flags } }: Change): Place {
       'the URL of --from-git has a login, which would be committed',
       'remove it, and use --git-login',
     );
-  return { url, path: path || '.' };
+  return { url, path: path || '.', branch: flags.branch };
 }
 
 /** Files that exist are installed as they are, so that a new cluster gets what the old one had. */
-async function bootstrap(change: Change, files: GitFiles, place: Place): Promise<void> {
+async function bootstrap(change: Change, { files, clone, place, branch }: Workplace): Promise<void> {
   const { call, session, before, options } = change;
   const { flags, io } = call;
   const { client } = session;
   const [written, writtenRoot] = [await files.readPlan(), await files.readRoot()];
   const { namespace } = written?.record.settings ?? settingsOf(call, before, session.namespace);
   const secretRef = flags.gitLogin.length > 0 ? { name: LOGIN_SECRET } : undefined;
-  const root =
-    writtenRoot ??
-    rootRelease(namespace, defined({ url: place.url, branch: flags.branch, secretRef }), place.path);
+  let root =
+    writtenRoot ?? rootRelease(namespace, defined({ url: place.url, branch, secretRef }), place.path);
   const live = await client.get<Release>(RESOURCES.Release, root.metadata).catch(unlessGone);
-  refuseOtherRoot(root, live, { ...place, branch: flags.branch });
+  refuseOtherRoot(root, live, { ...place, branch });
   const { problems } = await reviewRelease(root, namespace);
   if (problems.length > 0)
     throw new CliProblem('the root Release would be invalid, so nothing was changed', {
@@ -98,6 +113,10 @@ async function bootstrap(change: Change, files: GitFiles, place: Place): Promise
   requireVersion(await serverVersion(session.transport));
 
   let plan = written ?? (await nextPlan(change, { record: before, grants: await liveGrants(change) }, place));
+  const isMoving = before !== undefined && before.git === undefined && writtenRoot === undefined;
+  const own = isMoving ? await ownSettingsOf(client, plan.parts.programs, options.signal) : undefined;
+  if (own !== undefined && own.mutations.length > 0)
+    root = { ...root, spec: { ...root.spec, mutations: own.mutations } };
   if (written !== undefined)
     io.stdout.write(`The settings are those in ${files.folder}. To change them: kubectl convoy upgrade\n`);
   io.stdout.write(`Convoy ${plan.record.version} on ${session.server}, in namespace ${namespace}\n`);
@@ -124,7 +143,8 @@ async function bootstrap(change: Change, files: GitFiles, place: Place): Promise
     textOf([
       '',
       `Convoy follows ${place.path} in ${place.url}.`,
-      ...(await files.advice('Install Convoy')),
+      ...(own?.notes ?? []),
+      ...(await files.advice('Install Convoy', mergeAdvice(clone, root.spec.source.git?.branch))),
       status,
     ]),
   );
@@ -200,8 +220,9 @@ async function startRoot({ call, session: { client }, options }: Change, root: R
 }
 
 /** `upgrade`, and `install` with more rights. The cluster gets the change with its commit. */
-async function rewriteFiles(change: Change, files: GitFiles, place: Place): Promise<void> {
+async function rewriteFiles(change: Change, { files, clone, place, branch }: Workplace): Promise<void> {
   const { call, session } = change;
+  refuseOtherBranch(clone, await files.readRoot(), defined({ url: place.url, branch }));
   const written = await files.readPlan();
   if (written === undefined)
     throw new CliProblem(
@@ -229,7 +250,7 @@ async function rewriteFiles(change: Change, files: GitFiles, place: Place): Prom
   call.io.stdout.write(
     textOf([
       `This installation follows Git, so the cluster changes only with a commit. The image is ${settings.image}.`,
-      ...(await files.advice(`Update Convoy ${version}`)),
+      ...(await files.advice(`Update Convoy ${version}`, mergeAdvice(clone, branch))),
       ...(gone.length === 0
         ? []
         : ['No commit deletes a part of Convoy. Afterwards, delete what is no longer needed:', ...deletions]),

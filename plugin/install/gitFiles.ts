@@ -78,8 +78,8 @@ export class GitFiles {
     await this.#write('root.yaml', [root]);
   }
 
-  /** What the user has to do with them. */
-  async advice(subject: string): Promise<string[]> {
+  /** What the user has to do with them. @param afterPush further lines, if a file has changed */
+  async advice(subject: string, afterPush: readonly string[]): Promise<string[]> {
     if (!this.#hasChanged) return [`No file in ${this.folder} was changed.`];
     const listing = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
       .map((name) => join(this.folder, '..', name))
@@ -93,6 +93,7 @@ export class GitFiles {
       ...(isUnlisted ? [`Add convoy/convoy.yaml and convoy/root.yaml to the resources of ${listing}.`] : []),
       'Nothing was pushed. Commit the files:',
       `  git add ${paths.join(' ')} && git commit -m '${subject}' && git push`,
+      ...afterPush,
     ];
   }
 

@@ -142,5 +142,9 @@ function leftText(namespace: string, used: readonly string[], isEmpty: boolean):
     : ', since it has objects that only Convoy can delete.';
   const left = `\nConvoy is removed. The namespace ${namespace} stays${why}\n`;
   if (used.length === 0) return left;
-  return `${left}${used.join(', ')} and their objects stay, too, but nothing manages them. To remove them, install Convoy again and delete them.\n`;
+  return (
+    `${left}${used.join(', ')} and their objects stay, too, but nothing manages them. ` +
+    'So the CRDs stay. Do not delete the CRDs: that would wait for finalizers that only Convoy removes.\n' +
+    'To remove all of it: install Convoy again, delete those, and uninstall again. With kubectl delete --cascade=orphan, your applications keep running.\n'
+  );
 }

@@ -36,7 +36,7 @@ export async function lose(releases: Releases, loss: Loss): Promise<void> {
   await orphan(releases, 'parent');
 }
 
-async function orphan(releases: Releases, name: string): Promise<void> {
+export async function orphan(releases: Releases, name: string): Promise<void> {
   await releases.patch({ spec: { syncPolicy: { deletionPolicy: 'Orphan' } } }, name);
   await releases.deleteAndWait(name);
 }

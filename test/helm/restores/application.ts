@@ -1,5 +1,5 @@
 // The content of a drawn application. Each of its objects but the Secret shows the version.
-import type { Application } from './story.ts';
+import type { Application, Failure } from './story.ts';
 
 const labels = { 'app.kubernetes.io/name': 'shop' };
 const CLAIM = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
@@ -36,32 +36,47 @@ function objectsOf(
   ];
 }
 
-function jobOf(name: string, version: string): object {
+function jobOf(name: string, version: string, fails = false): object {
   const containers = [{ name, image: 'a', args: [version] }];
-  return { backoffLimit: 0, template: { spec: { restartPolicy: 'Never', containers } } };
+  const metadata = { annotations: fails ? { 'convoy.kumodo.io/test-fail': 'exit' } : {} };
+  return { backoffLimit: 0, template: { metadata, spec: { restartPolicy: 'Never', containers } } };
 }
 
 const asText = (objects: readonly object[]) => objects.map((one) => JSON.stringify(one)).join('\n---\n');
 
 export function chartOf(application: Application): string {
   const version = '{{ .Values.version }}';
-  const hook = (name: string, phases: string) => ({
+  const hook = (name: string, phases: string, fails = false) => ({
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata: { name, annotations: { 'helm.sh/hook': phases } },
-    spec: jobOf(name, version),
+    spec: jobOf(name, version, fails),
   });
   const hooks = [hook('seed', 'pre-install'), hook('migrate', 'pre-install,pre-upgrade')];
   const lookup = `{{ $password := lookup "v1" "Secret" .Release.Namespace "db" | dig "data" "password" (randAlpha 20 | b64enc) }}`;
-  return `${lookup}\n${asText([...objectsOf(application, version, '{{ $password }}'), ...hooks])}`;
+  const failing = (failure: Failure, phases: string) =>
+    `{{ if eq .Values.failure "${failure}" }}\n---\n${asText([hook('failing', phases, true)])}\n{{ end }}`;
+  return [
+    lookup,
+    asText([...objectsOf(application, version, '{{ $password }}'), ...hooks]),
+    failing('failed migration', 'pre-install,pre-upgrade'),
+    failing('failed smoke test', 'post-install,post-upgrade'),
+  ].join('\n');
 }
 
-export function specOf(application: Application, number: number): object {
+export function specOf(application: Application, number: number, failure?: Failure): object {
   const version = String(number);
   return application.isChart
-    ? { source: { configMap: { name: 'chart' } }, content: { type: 'helm', helm: { values: { version } } } }
+    ? {
+        source: { configMap: { name: 'chart' } },
+        content: { type: 'helm', helm: { values: { version, failure: failure ?? '' } } },
+      }
     : {
         source: { inline: asText(objectsOf(application, version, btoa('in-the-manifest'))) },
-        lifecycleHooks: { preSync: [{ name: 'migrate', job: jobOf('migrate', version) }] },
+        lifecycleHooks: {
+          preSync: [{ name: 'migrate', job: jobOf('migrate', version, failure === 'failed migration') }],
+          postSync:
+            failure === 'failed smoke test' ? [{ name: 'smoke', job: jobOf('smoke', version, true) }] : [],
+        },
       };
 }

@@ -13,9 +13,11 @@ import { createNamespace } from '../../controlplane/fixture.ts';
 import { Releases } from '../../integration/controller/fixture.ts';
 import { tarGzOf } from '../../support/archive.ts';
 import { type Backup, backUpNamespace, restore } from '../../support/backup.ts';
+import { configMapYaml, releasesPath } from '../../support/releases.ts';
+import { orphan } from '../losses.ts';
 import { chartOf, specOf } from './application.ts';
 import { type Data, judge, type Sight } from './data.ts';
-import type { Application, Deed, Disaster, Story } from './story.ts';
+import type { Application, Deed, Disaster, Failure, Story } from './story.ts';
 
 /** @returns what has gone wrong in the first step that breaks a promise */
 export async function findingsIn(cluster: Cluster, { application, steps }: Story): Promise<string[]> {
@@ -58,6 +60,8 @@ class Team {
   #isPinned = false;
   /** Whether the step brings all back as it was. */
   #isQuiet = false;
+  /** A hook of the version in the spec fails whenever it runs. */
+  #failure: Failure | undefined;
 
   constructor(releases: Releases, application: Application, target: string) {
     this.#releases = releases;
@@ -70,6 +74,11 @@ class Team {
     const isQuiet = this.#isQuiet;
     this.#isQuiet = false;
     if (step === 'rebuild, and then Velero') return [];
+    if (this.#failure !== undefined) {
+      if (this.#application.isChild) await this.#settled('parent');
+      await this.#settled();
+      return [];
+    }
     const sight = await this.#look();
     const { data, findings } = judge(this.#data, sight, { hasInstallHook: this.#application.isChart });
     this.#data = data;
@@ -83,11 +92,9 @@ class Team {
 
   readonly #steps: Record<Deed | Disaster | 'install', () => Promise<unknown>> = {
     install: () => this.#install((this.#latest += 1)),
-    upgrade: async () => {
-      await this.#deploy((this.#latest += 1));
-      await this.#releases.patch({ spec: { pin: null } });
-      this.#isPinned = false;
-    },
+    upgrade: () => this.#upgrade(undefined),
+    'failed migration': () => this.#upgrade('failed migration'),
+    'failed smoke test': () => this.#upgrade('failed smoke test'),
     rollback: async () => {
       const { history = [] } = (await this.#releases.get()).status ?? {};
       await this.#releases.patch({ spec: { pin: { history: history.at(-1)?.number } } });
@@ -140,6 +147,28 @@ class Team {
       this.#data = undefined;
       this.#isQuiet = false;
     },
+    'the Release is lost': async () => {
+      if (this.#application.isChild) await orphan(this.#releases, 'parent');
+      await orphan(this.#releases, 'app');
+      this.#isPinned = false;
+      await this.#deploy(this.#version, { isNew: true });
+    },
+    'removal, and a fresh start': async () => {
+      const { api } = this.#releases.cluster;
+      const { isChild } = this.#application;
+      const without = {
+        source: { inline: configMapYaml('other') },
+        syncPolicy: { prune: { orphaned: true } },
+      };
+      await (isChild ? this.#releases.patch({ spec: without }, 'parent') : this.#releases.deleteAndWait());
+      await api.waitForGone(releasesPath(this.#releases.namespace), 'app');
+      const claims = `/api/v1/namespaces/${this.#target}/persistentvolumeclaims`;
+      await api.must('DELETE', claims);
+      for (const name of ['data', 'data-web-0']) await api.waitForGone(claims, name);
+      this.#data = undefined;
+      this.#isPinned = false;
+      await this.#deploy(this.#version, { isNew: !isChild });
+    },
     'rebuild, and then Velero': async () => {
       await this.#lose();
       await this.#install(this.#version);
@@ -150,6 +179,13 @@ class Team {
       expect((await this.#releases.inventory()).length).toBe(2 * before.length);
     },
   };
+
+  async #upgrade(failure: Failure | undefined): Promise<void> {
+    this.#failure = failure;
+    await this.#deploy((this.#latest += 1));
+    await this.#releases.patch({ spec: { pin: null } });
+    this.#isPinned = false;
+  }
 
   async #install(version: number): Promise<void> {
     const chart = tarGzOf([
@@ -163,12 +199,12 @@ class Team {
   async #deploy(version: number, { isNew = false } = {}): Promise<void> {
     this.#version = version;
     const { isChild } = this.#application;
-    const own = { ...specOf(this.#application, version), targetNamespace: this.#target };
+    const own = { ...specOf(this.#application, version, this.#failure), targetNamespace: this.#target };
     const child = { apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'app' }, spec: own };
     const spec = (isChild ? { source: { inline: JSON.stringify(child) } } : own) as Release['spec'];
     const name = isChild ? 'parent' : 'app';
     await (isNew ? this.#releases.create(spec, { name }) : this.#releases.patch({ spec }, name));
-    await this.#settled(name);
+    await this.#settled(name, { mayBePinned: true });
   }
 
   async #lose(): Promise<void> {
@@ -222,7 +258,7 @@ class Team {
     await this.#releases.cluster.api.must('PATCH', path, { stringData });
   }
 
-  async #settled(name = 'app'): Promise<Release> {
+  async #settled(name = 'app', { mayBePinned = false } = {}): Promise<Release> {
     const release = await this.#releases.until(({ metadata, status }) => {
       const { observedGeneration, reason = '' } = conditionOf(status?.conditions, 'Ready') ?? {};
       return (
@@ -230,7 +266,11 @@ class Team {
       );
     }, name);
     const { reason = '', message } = conditionOf(release.status?.conditions, 'Ready') ?? {};
-    if (!/^Applied|Pinned/.test(reason)) throw new Error(`${reason}: ${message}`);
+    const mustFail = name === 'app' && this.#failure !== undefined && !(mayBePinned && reason === 'Pinned');
+    if (mustFail && /^Applied|Pinned/.test(reason))
+      throw new Error('a version is ready whose hook has failed');
+    if (!(mustFail ? /^HookFailed/ : /^Applied|Pinned/).test(reason))
+      throw new Error(`${reason}: ${message}`);
     return release;
   }
 

@@ -21,8 +21,12 @@ const OF_ALL = [
 ] as const;
 const OF_TARGET = ['Velero restores the target', 'Velero restores the target without workloads'] as const;
 
-export type Disaster = (typeof OF_ALL)[number] | (typeof OF_TARGET)[number];
-export type Deed = 'upgrade' | 'rotation' | 'rollback' | 'key of the application' | 'backup';
+const OF_RELEASE = ['the Release is lost', 'removal, and a fresh start'] as const;
+const FAILURES = ['failed migration', 'failed smoke test'] as const;
+
+export type Failure = (typeof FAILURES)[number];
+export type Disaster = (typeof OF_ALL)[number] | (typeof OF_TARGET)[number] | (typeof OF_RELEASE)[number];
+export type Deed = 'upgrade' | 'rotation' | 'rollback' | 'key of the application' | 'backup' | Failure;
 
 export interface Story {
   application: Application;
@@ -31,7 +35,14 @@ export interface Story {
 
 export function drawStory(seed: number): Story {
   const { is, one, upTo } = chanceOf(seed);
-  const loss = one([...OF_ALL, ...OF_TARGET, 'Velero restores all', 'kubectl steps'] as const);
+  const loss = one([
+    ...OF_ALL,
+    ...OF_TARGET,
+    ...OF_RELEASE,
+    ...OF_RELEASE,
+    'Velero restores all',
+    'kubectl steps',
+  ] as const);
   const isOfTarget = OF_TARGET.some((other) => other === loss);
   const application = {
     isChart: is(0.75),
@@ -43,6 +54,9 @@ export function drawStory(seed: number): Story {
   const deeds: Deed[][] = [['upgrade'], ['upgrade'], ['upgrade', 'rollback'], ['key of the application']];
   if (application.isChart) deeds.push(['rotation'], ['upgrade', 'rotation', 'rollback']);
   const some = (most: number) => Array.from({ length: upTo(most) }, () => one(deeds)).flat();
+  const keepsData = !/without data|rebuild|fresh/.test(loss);
+  if (keepsData && is(0.4))
+    return { application, steps: [...some(1), one(FAILURES), 'backup', loss, 'upgrade'] };
   // A pinned version cannot be installed.
   const before = loss === 'kubectl steps without data' ? [...some(1), 'upgrade' as const] : some(2);
   const since = is(0.5) && !loss.includes('rebuild') ? one(deeds) : [];

@@ -95,6 +95,38 @@ test('a copied folder is installed with its mutations, and stays its own', { tim
 });
 
 test(
+  'an installation keeps its size when it follows Git, and the branch of another cluster is refused',
+  { timeout: TEST_MS },
+  async () => {
+    const { repository, url, flags } = await served();
+    const { plane, run, succeed, get, receive } = await emptyCluster(repository.folder);
+    await succeed('install');
+    for (const line of ['resources --limits memory=7Gi', 'env PROXY=http://user:hunter2@proxy'])
+      await plane.kubectl(
+        '-n',
+        'convoy-system',
+        'set',
+        ...line.replace(' ', ' deployment/convoy-controller ').split(' '),
+      );
+    const said = await succeed(`install --from-git ${url} --path cluster --branch main ${flags}`);
+    expect(said).toContain('convoy-controller keeps the variable PROXY');
+    await receive(await repository.commit({}));
+    expect(said + (await repository.git('show'))).not.toContain('hunter2');
+    const container = await get('deployment/convoy-controller', '.spec.template.spec.containers[0]');
+    expect(container).toMatch(/hunter2.*"memory":"7Gi"/);
+
+    await repository.git('checkout', '-b', 'staging');
+    const file = join(repository.folder, 'cluster/convoy/root.yaml');
+    writeFileSync(file, readFileSync(file, 'utf8').replace('branch: main', 'branch: staging'));
+    await repository.commit({});
+    expect((await run(`upgrade --image ${IMAGE}-next`)).stderr).toContain(
+      'the cluster follows the branch main',
+    );
+    expect(await repository.git('status', '--porcelain')).toBe('');
+  },
+);
+
+test(
   'a cluster is rebuilt from Git and then restored, as the manual says',
   { timeout: TEST_MS },
   async () => {

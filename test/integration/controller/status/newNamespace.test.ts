@@ -1,12 +1,16 @@
 // What the drawn losses do not draw: failed hooks, copies, and records that come too late.
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { EDITED_KEYS } from '../../../../api/annotations.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
+import { orphan } from '../../../helm/losses.ts';
 import { createChart, hookJob, setRound } from '../../../sources/chart.ts';
 import { type Backup, backUpNamespace, restore } from '../../../support/backup.ts';
+import { blocksIn, readPage } from '../../../support/pages.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
 import { Releases, useReleases } from '../fixture.ts';
 
 const releases = useReleases();
@@ -66,26 +70,114 @@ test('Going back keeps a rotated password that Convoy has applied, and takes bac
   expect((await releases.find('secrets/db'))?.metadata.annotations).toMatchObject({
     [EDITED_KEYS]: 'password',
   });
+  const preview = await useConvoy(cluster)(['release', 'diff', 'app', '--to', '1', '-n', releases.namespace]);
+  expect(preview.stdout).toMatch(/round.*\(would change\)|^\+.*round/m);
+  expect(preview.stdout).not.toMatch(/^[+-].*password/m);
   for (const version of [1, 0]) {
     await pin(version);
     expect([await valueOf('password'), await valueOf('round')]).toEqual(['rotated', String(version)]);
   }
 });
 
-test('Lifecycle hooks do not run over objects that have their version already', async () => {
+test('Lifecycle hooks are skipped at a takeover from another tool, but not over the objects of a lost Release', async () => {
   const job = { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'a' }] } } };
-  const spec = { source: { inline: WEB }, syncPolicy: { deletionPolicy: 'Orphan' } } as const;
+  const spec = {
+    source: { inline: WEB },
+    syncPolicy: { deletionPolicy: 'Orphan' },
+    lifecycleHooks: { preSync: [{ name: 'migrate', job }] },
+  } as const;
+  await cluster.api.must('POST', `/apis/apps/v1/namespaces/${releases.namespace}/deployments`, parse(WEB));
   await releases.create(spec);
-  await releases.ready('Applied');
-  await releases.deleteAndWait();
-  await releases.create({ ...spec, lifecycleHooks: { preSync: [{ name: 'migrate', job }] } });
   expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Skipped' }]);
-  await releases.inline(WEB.replace('image: a', 'image: b'));
+  await releases.deleteAndWait();
+  await releases.create(spec);
   expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Succeeded' }]);
 });
 
+test('A lost Release whose post-install hook has failed runs that hook again', async () => {
+  const seed = FAILING.replace('pre-install,pre-upgrade', 'post-install').replace('"2"', '"1"');
+  await createChart(releases, chartOf(SECRET, WEB, seed));
+  const { spec } = await releases.ready('HookFailed');
+  await orphan(releases, 'app');
+  await releases.create(spec);
+  await releases.ready('HookFailed');
+  await releases.event('Normal', 'InstallOrUpgrade', 'upgraded, since its Deployment web exists');
+  await setRound(releases, 2);
+  expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Succeeded' }]);
+});
+
+test('The steps of the manual restore into the same namespace', LONG_ONLY, async () => {
+  const labelled = (text: string) =>
+    text.replace('metadata: {name', 'metadata: {labels: {app.kubernetes.io/name: shop}, name');
+  await createChart(
+    releases,
+    chartOf(
+      labelled(SECRET),
+      labelled(WEB),
+      hookJob('seed', 'post-install'),
+      hookJob('migrate', 'pre-upgrade'),
+    ),
+  );
+  await releases.ready('Applied');
+  const [password, backup] = [await valueOf('password'), await backUp()];
+  await kubectl('patch secret db -p {"stringData":{"password":"rotated"}}');
+  await releases.until(({ status }) => status?.history?.[0]?.number === 2);
+  await setRound(releases, 2);
+  const { spec } = await releases.ready('Applied');
+  await kubectl('delete jobs --all');
+
+  const [section = ''] =
+    readPage('docs/operation/backup.md').split('## Restore into the same namespace')[1]?.split('\n## ') ?? [];
+  const lines = blocksIn(section).flatMap(({ text }) => text.trim().split(/\n\s*/));
+  expect(lines).toHaveLength(5);
+  for (const line of lines) {
+    const words = line.replace('release shop', 'release app').match(/'[^']*'|\S+/g) ?? [];
+    if (line.startsWith('velero '))
+      await restore(
+        cluster,
+        changed(backup, (one) =>
+          line.includes(`name=${one.metadata.labels?.['app.kubernetes.io/name']} `) ? one : [],
+        ),
+      );
+    else if (line.endsWith('shop.yaml')) await releases.create(spec);
+    else
+      await cluster.kubectl(
+        '-n',
+        releases.namespace,
+        ...words.slice(3).map((word) => word.replaceAll("'", '')),
+      );
+  }
+  await releases.ready('Applied');
+  expect([await valueOf('password'), await valueOf('round')]).toEqual([password, '2']);
+  expect(await kubectl('get jobs -o name')).toBe('job.batch/migrate\n');
+});
+
+test(
+  'A chart that refuses an upgrade without its password returns if only its claim is restored',
+  LONG_ONLY,
+  async () => {
+    const guard =
+      '{{ if and .Release.IsUpgrade (not $old) }}{{ fail "give the current password" }}{{ end }}\n';
+    const claim =
+      '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}\n';
+    const targetNamespace = await createNamespace(cluster.api);
+    await createChart(releases, chartOf(SECRET + guard, WEB, claim), { targetNamespace });
+    await releases.ready('Applied');
+    const password = () => kubectl('get secret db -o jsonpath={.data.password}', targetNamespace);
+    const [before, backup] = [await password(), await backUpNamespace(cluster.api, targetNamespace)];
+    await releases.suspend();
+    await cluster.kubectl('delete', 'namespace', targetNamespace);
+    await cluster.kubectl('create', 'namespace', targetNamespace);
+    await restore(cluster, without(backup, 'db', 'web'));
+    await releases.patch({ spec: { suspend: null } });
+    await releases.ready('Applied');
+    expect(await password()).toBe(before);
+  },
+);
+
 test('A forced sync goes on without an upgrade hook that fails while workloads are missing', async () => {
   await releases.createSecret('db', { password: 'restored', round: '1' });
+  await kubectl('label secret db convoy.kumodo.io/release=app');
   await createChart(releases, chartOf(SECRET, WEB, FAILING.replace('"2"', '"1"')));
   expect(readyMessage(await releases.ready('HookFailed'))).toContain('To go on without it');
   expect(await kubectl('get jobs,pods -l velero.io/exclude-from-backup=true -o name')).toMatch(/job.*\npod/);

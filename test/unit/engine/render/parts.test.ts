@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { CHART_HOOK, HOOK, RELEASE_LABEL } from '../../../../api/annotations.ts';
+import { CHART_HOOK, HOOK, KEPT_FOR_CLAIMS, RELEASE_LABEL } from '../../../../api/annotations.ts';
 import type { KubeObject } from '../../../../api/object.ts';
-import { type Arrival, findingsOf, partsIn, soughtAmong, verdictOf } from '../../../../engine/chart/parts.ts';
+import { areOfAnotherTool, findingsOf, verdictOf, whyUpgrade } from '../../../../engine/chart/findings.ts';
+import { partsIn, soughtAmong } from '../../../../engine/chart/parts.ts';
 
 const labels = { app: 'shop' };
 const objectOf = (kind: string, name: string, metadata = {}, rest = {}): KubeObject => ({
@@ -23,51 +24,95 @@ const mounting = objectOf('StatefulSet', 'db', {}, { spec: { template: { spec: {
 const ALL = [set, settings, kept, account];
 
 const withMetadata = (one: KubeObject, more: object) => ({ ...one, metadata: { ...one.metadata, ...more } });
-const byVelero = (one: KubeObject) => withMetadata(one, { labels: { 'velero.io/restore-name': 'a' } });
-const by = (manager: string, one: KubeObject) =>
-  withMetadata(one, { labels: { [RELEASE_LABEL]: 'app' }, managedFields: [{ manager }] });
-const prepared = (one: KubeObject) => withMetadata(one, { labels: {} });
+const labelled = (one: KubeObject, more: object) =>
+  withMetadata(one, { labels: { ...one.metadata.labels, ...more } });
+const byVelero = (one: KubeObject) => labelled(one, { 'velero.io/restore-name': 'a' });
+const by = (manager: string, one: KubeObject, release = 'app') =>
+  withMetadata(labelled(one, { [RELEASE_LABEL]: release }), { managedFields: [{ manager }] });
+const prepared = (one: KubeObject) =>
+  withMetadata(one, { labels: { 'app.kubernetes.io/managed-by': 'Helm' } });
+const left = (one: KubeObject) =>
+  withMetadata(by('convoy', one), { annotations: { [KEPT_FOR_CLAIMS]: '{}' } });
+const database = { ...objectOf('Database', 'db'), apiVersion: 'example.com/v1' };
 
-test.each<[string, string, KubeObject[], { arrival?: Arrival; hasVersion?: boolean; render?: KubeObject[] }]>(
+const find = (live: KubeObject[], { render = ALL, hasRecord = false } = {}) =>
+  findingsOf(partsIn(soughtAmong(render, 'a'), 'a'), live, { name: 'app', hasRecord });
+
+test.each<[string, string | undefined, KubeObject[], { hasRecord?: boolean; render?: KubeObject[] }]>([
+  ['nothing', undefined, [], {}],
+  ['a ServiceAccount', undefined, [account], {}],
+  ['a workload', 'its StatefulSet db exists', [set], {}],
+  ['a workload that is being deleted', undefined, [withMetadata(set, { deletionTimestamp: 'now' })], {}],
+  ['a ConfigMap', undefined, [by('convoy', settings)], {}],
+  ['what a deletion has left', undefined, [by('convoy', kept), claim], {}],
   [
-    ['nothing', 'Install', [], {}],
-    ['a ServiceAccount', 'Install', [account], { arrival: 'Checkpoint' }],
-    ['what a deletion has left', 'Install', [by('convoy', kept), claim], {}],
-    ['a prepared object', 'Install', [prepared(settings)], {}],
-    ['a prepared claim in a rebuilt target', 'Install', [prepared(claim)], { arrival: 'Empty' }],
-    ['a prepared object, if the render has no labels', 'Upgrade', [bare], { render: [bare, set] }],
-    ['a mounted claim from Velero', 'Upgrade', [byVelero(claim)], { render: [mounting] }],
-    ['a mounted claim in a rebuilt target', 'Install', [claim], { arrival: 'Empty', render: [mounting] }],
-    ['a claim, and a checkpoint', 'Continue', [prepared(claim)], { arrival: 'Checkpoint' }],
-    [
-      'another version than that of the checkpoint',
-      'Upgrade',
-      ALL,
-      { arrival: 'Checkpoint', hasVersion: false },
-    ],
-    ['all workloads', 'Continue', [set], {}],
-    ['all workloads, in another version', 'Upgrade', [set], { hasVersion: false }],
-    ['no workload', 'Upgrade', [settings], {}],
-    ['a claim from Velero', 'Upgrade', [byVelero(claim)], {}],
-    ['a kept Secret from kubectl', 'Upgrade', [by('kubectl-create', kept)], {}],
-    [
-      'a claim from a snapshot',
-      'Upgrade',
-      [{ ...prepared(claim), spec: { dataSource: {} } }],
-      { arrival: 'Empty' },
-    ],
-    ['only parts that this version lacks', 'Upgrade', [], { arrival: 'Data' }],
-    [
-      'nothing, restored, with its data elsewhere',
-      'Continue',
-      [],
-      { arrival: 'Restored', render: [stateless] },
-    ],
-    ['nothing, rebuilt, with its data elsewhere', 'Install', [], { arrival: 'Empty', render: [stateless] }],
+    'a claim that was kept with its Secret',
+    'its claim data-db-0 was kept with its Secrets',
+    [left(kept), claim],
+    {},
   ],
-)('%s: %s', (_, verdict, live, { arrival, hasVersion = true, render = ALL }) => {
-  const findings = findingsOf(partsIn(soughtAmong(render, 'a'), 'a'), live, arrival);
-  expect(verdictOf(findings, { arrival, hasVersion })).toBe(verdict);
+  ['that Secret without the claim', undefined, [left(kept)], {}],
+  ['that Secret, on a cluster that Velero once moved', undefined, [byVelero(left(kept))], {}],
+  ['a prepared Secret', undefined, [bare], { render: [bare, set] }],
+  ['a Secret from kubectl', 'its Secret kept was restored', [by('kubectl-create', kept)], {}],
+  ['a Secret from Velero', 'its Secret kept was restored', [byVelero(by('convoy', kept))], {}],
+  ['the restored Secret of another Release', undefined, [byVelero(by('convoy', kept, 'other'))], {}],
+  ['a claim from Velero', 'its claim data-db-0 was restored', [byVelero(claim)], {}],
+  ['a shared claim from Velero', undefined, [byVelero(claim)], { render: [mounting] }],
+  ['a handmade claim', undefined, [prepared(claim)], {}],
+  [
+    'a handmade claim in a rebuilt target',
+    'its claim data-db-0 was restored',
+    [prepared(claim)],
+    { hasRecord: true },
+  ],
+  ['a shared claim in a rebuilt target', undefined, [claim], { hasRecord: true, render: [mounting] }],
+  ['a custom resource beside a missing workload', undefined, [database], { render: [database, set] }],
+  [
+    'the custom resource of a chart without workloads',
+    'its Database db exists',
+    [database],
+    { render: [database, settings] },
+  ],
+  [
+    'the ConfigMap of a chart without either',
+    'its ConfigMap settings exists',
+    [settings],
+    { render: [settings] },
+  ],
+  ['the prepared ConfigMap of such a chart', undefined, [prepared(settings)], { render: [settings] }],
+  ['the kept Secret of such a chart', undefined, [by('convoy', kept)], { render: [kept] }],
+])('without a record, and with %s, the reason for an upgrade is: %s', (_, why, live, options) => {
+  expect(whyUpgrade(find(live, options), { hasRecord: options.hasRecord ?? false })).toBe(why);
+});
+
+test.each<
+  [string, string, KubeObject[], { hasCheckpoint?: boolean; hasVersion?: boolean; render?: KubeObject[] }]
+>([
+  ['nothing', 'Install', [], {}],
+  ['a ServiceAccount, and a checkpoint', 'Install', [account], { hasCheckpoint: true }],
+  ['a claim, and a checkpoint', 'Continue', [prepared(claim)], { hasCheckpoint: true }],
+  ['another version than that of the checkpoint', 'Upgrade', ALL, { hasCheckpoint: true, hasVersion: false }],
+  ['all workloads', 'Continue', [set], {}],
+  ['all workloads, in another version', 'Upgrade', [set], { hasVersion: false }],
+  ['no workload', 'Upgrade', [byVelero(settings)], {}],
+  [
+    'nothing but a checkpoint, with its data elsewhere',
+    'Continue',
+    [],
+    { hasCheckpoint: true, render: [stateless] },
+  ],
+  ['nothing, with its data elsewhere', 'Install', [], { render: [stateless] }],
+])(
+  'a replaced namespace with %s: %s',
+  (_, verdict, live, { hasCheckpoint = false, hasVersion = true, render }) => {
+    expect(verdictOf(find(live, { hasRecord: true, render }), { hasCheckpoint, hasVersion })).toBe(verdict);
+  },
+);
+
+test('objects that a Release has applied are not those of another tool, whatever its name was', () => {
+  const candidates = [[set], [by('convoy', set)], [by('convoy', set, 'earlier-name')]];
+  expect(candidates.map((live) => areOfAnotherTool(find(live)))).toEqual([true, false, false]);
 });
 
 test.each([
@@ -76,12 +121,7 @@ test.each([
   ['Convoy', { [HOOK]: 'preSync' }],
 ])('a hook of %s shows no installation, and is no missing workload', (_, annotations) => {
   const hooks = [withMetadata(bare, { annotations }), withMetadata(stateless, { annotations })];
-  const sought = partsIn(soughtAmong([settings, ...hooks], 'a'), 'a');
-  const verdictWith = (...live: KubeObject[]) =>
-    verdictOf(findingsOf(sought, live, undefined), { arrival: undefined, hasVersion: true });
-  expect([verdictWith(bare), verdictWith(...hooks), verdictWith(settings)]).toEqual([
-    'Install',
-    'Install',
-    'Continue',
-  ]);
+  const render = [settings, ...hooks];
+  expect(find(hooks, { render }).workload).toBeUndefined();
+  expect(find([settings], { render })).toMatchObject({ workload: settings, hasAllWorkloads: true });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isMadeFrom } from '../../../../engine/chart/parts.ts';
+import { findingsOf } from '../../../../engine/chart/findings.ts';
 import { isRunning, MARKED_REVISION, revisionOf, soughtIn } from '../../../../engine/chart/running.ts';
 
 const object = (data: object, metadata = {}) => ({
@@ -18,10 +18,14 @@ test.each([
   ['it was a hook', { labels: { app: 'shop' }, annotations: { 'helm.sh/hook': 'pre-install' } }, false],
   ['it is being deleted', { labels: { app: 'shop' }, deletionTimestamp: 'now' }, false],
   ['it is cluster-wide', { labels: { app: 'shop' }, namespace: undefined }, false],
-])('Whether an object shows an installation if %s', (_, metadata, expected) => {
-  const sought = soughtIn(output(object({}, { labels: { app: 'shop' } })), 'apps');
-  expect(sought.map((one) => isMadeFrom(one, object({}, metadata)))).toEqual([expected]);
-});
+])(
+  'Whether a ConfigMap shows the installation of a chart without workloads if %s',
+  (_, metadata, expected) => {
+    const sought = soughtIn(output(object({}, { labels: { app: 'shop' } })), 'apps');
+    const { workload } = findingsOf(sought, [object({}, metadata)], { name: 'app', hasRecord: false });
+    expect(workload !== undefined).toBe(expected);
+  },
+);
 
 test.each([
   ['defaults are added', { a: 1 }, { a: 1, b: 2 }, true],
