@@ -23,7 +23,7 @@ export interface FoundInstallation {
   latest?: number;
   /** Whether its objects are those of the wanted input. */
   isSame: boolean;
-  /** A hook after its install has failed. */
+  /** A hook after its install has begun, and has not passed. */
   owesPostInstall?: boolean;
 }
 

@@ -94,6 +94,13 @@ test('Lifecycle hooks are skipped at a takeover from another tool, but not over 
   expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Succeeded' }]);
 });
 
+test('Lifecycle hooks are skipped at the takeover of a chart without hooks or random values', async () => {
+  const job = { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'a' }] } } };
+  await cluster.api.must('POST', `/apis/apps/v1/namespaces/${releases.namespace}/deployments`, parse(WEB));
+  await createChart(releases, WEB, { lifecycleHooks: { preSync: [{ name: 'migrate', job }] } });
+  expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Skipped' }]);
+});
+
 test('A lost Release whose post-install hook has failed runs that hook again', async () => {
   const seed = FAILING.replace('pre-install,pre-upgrade', 'post-install').replace('"2"', '"1"');
   await createChart(releases, chartOf(SECRET, WEB, seed));
