@@ -17,6 +17,12 @@ export const WAIT_FIELDS = {
   ),
   why: string('The reason, for people.', 2048),
   until: optional(time('When the wait ends by itself. If absent, it has no limit.')),
+  successor: optional(
+    string(
+      'A new custom resource in the render that may not be able to make its Secret while the object exists.',
+      1024,
+    ),
+  ),
   users: optional(
     list(
       'UIDs of the live workload that names it, and of the Releases that this would be deleted with.',

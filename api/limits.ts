@@ -109,6 +109,9 @@ export const MAX_MISSING_TYPES = 32;
 export const MAX_NOT_RESTORED = 10;
 /** Maximum number of objects in `status.awaited`. */
 export const MAX_AWAITED = 5000;
+/** Entries of `status.overlaps` and of `status.leftNamespaces`. */
+export const MAX_WARNINGS = 10;
+
 /** Objects that `status.unpruned` names. */
 export const MAX_UNPRUNED = 20;
 /** UIDs in the wait for a workload. */

@@ -16,6 +16,7 @@ import {
   MAX_ACTOR,
   MAX_AWAITED,
   MAX_UNPRUNED,
+  MAX_WARNINGS,
   MAX_NOT_RESTORED,
   MAX_HOOKS,
   MAX_DEPENDENCIES,
@@ -616,6 +617,28 @@ export const releaseStatus = object('Observed state of the Release; written only
         { maxItems: MAX_UNPRUNED },
       ),
     }),
+  ),
+  overlaps: optional(
+    list(
+      'Set on a removed Release that still runs, on its parent, and on each Release that has begun to mount its claim or needs its port.',
+      object('One such pair.', {
+        removed: string('UID of the removed Release.', 128),
+        other: string('UID of the other Release.', 128),
+        message: string('What both need, and the command that ends the grace.', 2048),
+      }),
+      { maxItems: MAX_WARNINGS },
+    ),
+  ),
+  leftNamespaces: optional(
+    list(
+      'The last Namespaces that a prune has left because of objects in them. They may have been deleted since.',
+      object('One Namespace.', {
+        name: string('Its name.', 63),
+        uid: string('Its UID.', 128),
+        why: string('The reason, for people.', 4096),
+      }),
+      { maxItems: MAX_WARNINGS },
+    ),
   ),
   awaited: optional(
     list(

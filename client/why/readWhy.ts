@@ -1,4 +1,7 @@
-import { KubeError } from '../../kube/transport/errors.ts';
+import type { Release } from '../../api/release.ts';
+import { leftNamespaceText } from '../../engine/status/warnings.ts';
+import { NAMESPACES } from '../../kube/resource.ts';
+import { KubeError, unlessGone } from '../../kube/transport/errors.ts';
 import { CliProblem, type Warn } from '../base/problem.ts';
 import { readLogLines, readPods } from '../pods/readPods.ts';
 import { asShown } from '../session/controllers.ts';
@@ -33,7 +36,8 @@ export async function readWhy(
 ): Promise<WhyReport> {
   const [release] = await asShown(session, [await getRelease(session, name)] as const, warn);
   const inventory = await readInventory(session, release);
-  const report = whyReport(release, inventory, now());
+  const known = whyReport(release, inventory, now());
+  const report = { ...known, warnings: [...known.warnings, ...(await leftNamespaces(session, release))] };
   if (report.objects.length === 0) return report;
   const hide = await hidingFor(session, release);
   return await withTarget(session, release, (target) => withPods(target, report, { logs, hide })).catch(
@@ -42,6 +46,25 @@ export async function readWhy(
       return withoutPods(report, error);
     },
   );
+}
+
+/** No watch tells the controller when a Namespace that it has left is deleted. If you may not read one, it is named all the same. */
+async function leftNamespaces(session: Session, release: Release): Promise<string[]> {
+  const { leftNamespaces: left = [] } = release.status ?? {};
+  if (left.length === 0) return [];
+  const existing = await withTarget(session, release, async ({ client }) => {
+    const live = await Promise.all(
+      left.map(({ name }) => client.get(NAMESPACES, { name }).catch(unlessGone)),
+    );
+    const uids = live.flatMap((one) =>
+      one?.metadata.deletionTimestamp === undefined ? (one?.metadata.uid ?? []) : [],
+    );
+    return left.filter(({ uid }) => uids.includes(uid));
+  }).catch((error: unknown) => {
+    if (!(error instanceof CliProblem || error instanceof KubeError)) throw error;
+    return left;
+  });
+  return existing.map(leftNamespaceText);
 }
 
 interface Look {

@@ -6,6 +6,7 @@ import { NOT_THERE } from '../../engine/health/assessment.ts';
 import type { PodGroup } from '../../engine/pods/podGroups.ts';
 import { NOT_READY, RESTARTING } from '../../engine/pods/podState.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
+import { pruneWarnings } from '../../engine/status/warnings.ts';
 import { type ObservedObject, onWaveFailure, type WaveFailure } from '../../engine/waves/gate.ts';
 import type { PodsView } from '../pods/readPods.ts';
 import type { InventoryView } from '../session/inventory.ts';
@@ -88,6 +89,8 @@ export interface WhyReport {
   waves: readonly WaveState[];
   gate: WhyGate | undefined;
   objects: readonly WhyObject[];
+  /** What Convoy keeps although it may be in the way, each with the command that ends it. */
+  warnings: readonly string[];
 }
 
 /** Finds the gate that blocks a Release and the objects that keep it closed, or else all objects that are not healthy. */
@@ -98,7 +101,8 @@ export function whyReport(release: Release, inventory: InventoryView, now: Date)
   const gate = isCausedBy(readiness.reason, 'Gate') ? gateOf(release, waves) : undefined;
   const isWell = readiness.status === 'True' || release.spec.healthAssessment === undefined;
   const unhealthy = gate === undefined ? unhealthyOf(release, entries, waves) : gate.verdict.unhealthy;
-  return { release, readiness, waves, gate, objects: isWell ? [] : withWaves(unhealthy, entries) };
+  const warnings = pruneWarnings(release).map(({ message }) => message);
+  return { release, readiness, waves, gate, warnings, objects: isWell ? [] : withWaves(unhealthy, entries) };
 }
 
 function gateOf({ spec, status = {} }: Release, waves: readonly WaveState[]): WhyGate | undefined {

@@ -18,7 +18,7 @@ import { runJobsAgain } from './applying/renderJobs.ts';
 import { type Found, type Findings, merged, stopped } from './outcome/found.ts';
 import { inFleet } from './health/inFleet.ts';
 import { isWhollyApplied } from './rendering/listing.ts';
-import { lastIfRemoved, mayBeOfRemoval } from './removed.ts';
+import { lastIfRemoved, mayBeOfRemoval, warningsOf } from './removed.ts';
 import { migrate } from './start/migrate.ts';
 import { type Rendered, renderRelease } from './renderRelease.ts';
 import type { Result } from './outcome/result.ts';
@@ -68,7 +68,8 @@ export async function reconcile(
 
   const { rendered, tried } = await applySourceOrLast(run, request);
   const found = merged(tried, await whileUnapplied(rendered.run, rendered.current, tried));
-  return await finish(run, read, { ...found, stop: found.stop ?? rendered.outage });
+  const warnings = warningsOf(run, rendered.current);
+  return await finish(run, read, { ...found, ...warnings, stop: found.stop ?? rendered.outage });
 }
 
 /** Follows the source. If that fails because the Release was removed, its last version stands in for as long as its grace lasts. */

@@ -1,11 +1,14 @@
-import { keyString } from '../../api/object.ts';
+import { isNamespace, keyString } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { asNeighbor } from '../../engine/prune/neighbors.ts';
+import { overlapOf } from '../../engine/prune/overlap.ts';
 import { withoutObjects } from '../../engine/rollout/renders.ts';
 import type { Halt } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { withoutForeign } from './applying/handOver.ts';
 import { ownRemoval } from './asking/ownRemoval.ts';
+import type { Findings } from './outcome/found.ts';
 import type { Rendered } from './renderRelease.ts';
 import { lastApplied, recordsOf } from './rendering/render.ts';
 import { workloadsOf } from './health/probation.ts';
@@ -47,4 +50,24 @@ function stillListed(last: CurrentRender): CurrentRender {
   if (store.isIncomplete) return last;
   const taken = objectsOfPlan(plan).filter(({ key }) => inventory.get(key) === undefined);
   return { ...last, plan: withoutObjects(plan, new Set(taken.map(({ key }) => keyString(key)))) };
+}
+
+/** What the status says about removed Releases that are in the way, and about Namespaces that were left. It costs no request. */
+export function warningsOf(
+  { services, release, stored }: ReleaseRun,
+  current: CurrentRender | undefined,
+): Findings<'overlaps' | 'leftNamespaces'> {
+  const { heirs, wishes } = services;
+  const grace = heirs.overlaps.graceOf(release);
+  const removed = grace &&
+    current && { release, grace, manifests: objectsOfPlan(current.plan).map(({ object }) => object) };
+  const check =
+    removed && ((other: Release) => overlapOf(removed, other, wishes.get(other)?.wishes.mounts ?? []));
+  const hasReturned = (name: string): boolean =>
+    current !== undefined &&
+    objectsOfPlan(current.plan).some(({ key }) => isNamespace(key) && key.name === name);
+  return {
+    overlaps: heirs.overlaps.of(release, check),
+    leftNamespaces: stored.release.status?.leftNamespaces?.filter(({ name }) => !hasReturned(name)) ?? [],
+  };
 }

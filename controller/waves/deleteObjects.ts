@@ -9,6 +9,7 @@ import { ownRights } from '../../apply/delete/ownRights.ts';
 import { hasContainers } from '../../engine/objects/podSpec.ts';
 import { type DeletionWave, isRelease, planDeletion } from '../../engine/plan/deletion.ts';
 import { unprunedLines, unprunedOf } from '../../engine/status/unpruned.ts';
+import { withLeftNamespaces } from '../../engine/status/warnings.ts';
 import { isConfirmed } from '../../engine/prune/confirmation.ts';
 import { report } from '../run/report.ts';
 import { Deleter, type DeletionOptions } from './deleter.ts';
@@ -38,6 +39,8 @@ export async function deleteObjects(
   const obstacle =
     (first?.isWaiting === true ? await deleteAwaited(run, deleter, remaining()) : undefined) ?? first;
   deleter.watchWaits();
+  if (cause === 'Prune' && deleter.leftNamespaces.length > 0)
+    await run.stored.write(withLeftNamespaces(run.stored.release.status ?? {}, deleter.leftNamespaces));
   const rest = remaining();
   const child = obstacle?.isWaiting === true ? rest.find(isRelease) : undefined;
   const wait: Wait | undefined = child && {

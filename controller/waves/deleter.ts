@@ -1,6 +1,7 @@
 // Deletes objects of a Release: for a prune, a purge, or the deletion of the Release itself (docs/reference/deletion.md, "Prune and deletion").
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { keyString, storeKey } from '../../api/object.ts';
+import type { LeftNamespace } from '../../engine/status/warnings.ts';
 import { partition } from '../../apply/cluster/cluster.ts';
 import { decideDeletions, decideEachAlone } from '../../apply/delete/decide.ts';
 import type { DeletionDecision, DeletionScope } from '../../apply/delete/scope.ts';
@@ -8,7 +9,7 @@ import { markPasswords } from '../../apply/delete/marks.ts';
 import { awaitEndOfWait } from '../../apply/live/awaitWaits.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import type { Deletable } from '../../apply/live/liveObjects.ts';
-import type { DeletionStage } from '../../engine/plan/deletion.ts';
+import { type DeletionStage, isRelease } from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
 import { type Decision, type Verdict, waitBeside, type Waiting } from '../../engine/prune/verdict.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
@@ -127,7 +128,7 @@ export class Deleter {
       if (action === 'gone' || action === 'moved') this.#record.drop(entry);
       else if (action === 'leave') {
         // The live object forbids the deletion, whatever the verdict is. So an earlier wait ends.
-        this.#record.leave(entry, decision.why);
+        this.#record.leave(entry, decision.why, decision);
         if (entry.leaving?.wait !== undefined) inventory.givenUp(entry);
       } else if (verdict.is === 'leave') {
         this.#record.leave(entry, verdict.why);
@@ -176,6 +177,11 @@ export class Deleter {
     return putOff.length === 0 ? undefined : await this.#requests.carryOut(await this.#decide(putOff));
   }
 
+  /** The Namespaces that this deletion has left because of objects in them. */
+  get leftNamespaces(): readonly LeftNamespace[] {
+    return this.#record.namespaces;
+  }
+
   /** Comes last: if a deletion is interrupted, the inventory still knows why a Namespace stays. */
   forgetLeft(): void {
     for (const key of this.#record.left) this.#record.drop(key);
@@ -207,12 +213,13 @@ export class Deleter {
     return isAny;
   }
 
-  /** Objects of a higher rank are gone before the others are deleted. */
+  /** Objects of a higher rank, and Releases that depend on others, are gone before the others are deleted. */
   async #deleteByRank({ entries }: DeletionStage<InventoryEntry>): Promise<Obstacle | undefined> {
     const ranks = Map.groupBy(await this.#decide(entries), (decision) =>
       decision.action === 'delete' ? decision.rank : Number.MAX_SAFE_INTEGER,
     );
-    for (const [, decisions] of [...ranks].sort(([a], [b]) => b - a)) {
+    const groups = [...ranks].sort(([a], [b]) => b - a).flatMap(([, all]) => dependentsFirst(all));
+    for (const decisions of groups) {
       const obstacle = await this.#requests.carryOut(decisions);
       if (obstacle !== undefined) return obstacle;
     }
@@ -240,8 +247,15 @@ export class Deleter {
       if (decision.action === 'gone') this.#record.deleted(key);
       else if (decision.action === 'moved') this.#record.drop(key);
       else if ('isForNow' in decision && this.#putOff !== undefined) this.#putOff.add(decision.entry);
-      else if (decision.action === 'leave') this.#record.leave(key, decision.why);
+      else if (decision.action === 'leave') this.#record.leave(decision.entry, decision.why, decision);
     }
     return decisions;
   }
+}
+
+/** Splits the decisions of a rank so that each Release comes after those that depend on it. Releases in a cycle go together. */
+function dependentsFirst(decisions: readonly DeletionDecision[]): (readonly DeletionDecision[])[] {
+  const needed = new Set(decisions.flatMap((one) => (one.action === 'delete' ? (one.dependsOn ?? []) : [])));
+  const [later, first] = partition(decisions, ({ entry }) => isRelease(entry) && needed.has(storeKey(entry)));
+  return first.length === 0 || later.length === 0 ? [decisions] : [first, ...dependentsFirst(later)];
 }

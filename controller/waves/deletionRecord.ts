@@ -1,5 +1,6 @@
 import { describe, type ObjectKey } from '../../api/object.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
+import { type LeftNamespace, namespaceAdvice } from '../../engine/status/warnings.ts';
 import { report } from '../run/report.ts';
 import type { DeletionRun, Removed } from './deletionScope.ts';
 
@@ -22,6 +23,8 @@ const LEFT_BEHIND: Readonly<Record<DeletionCause, string>> = {
 export class DeletionRecord {
   /** Objects that are kept on purpose. */
   readonly left: ObjectKey[] = [];
+  /** The Namespaces among them that stay because of objects in them. */
+  readonly namespaces: LeftNamespace[] = [];
   readonly #run: DeletionRun;
   readonly #options: Pick<Removed, 'inventory'> & { cause: DeletionCause };
 
@@ -37,8 +40,13 @@ export class DeletionRecord {
   }
 
   /** The object stays on the cluster for good. */
-  leave(key: ObjectKey, why: string): void {
-    this.reportLeft(key, why);
+  leave(
+    key: ObjectKey & { uid?: string },
+    why: string,
+    { isOccupied = false }: { isOccupied?: boolean } = {},
+  ): void {
+    if (isOccupied) this.namespaces.push({ name: key.name, uid: key.uid ?? '', why });
+    this.reportLeft(key, isOccupied ? `${why} – ${namespaceAdvice(key.name)}` : why);
     this.left.push(entryKey(key));
     // The entry stays so that the Namespace of the object stays. A cluster-scoped one needs none, and its event must not repeat.
     if (key.namespace === '') this.drop(key);

@@ -1,6 +1,9 @@
 import { KEPT_FOR_CLAIMS } from '../../api/annotations.ts';
+import { GROUP } from '../../api/group.ts';
 import { jsonObjectIn } from '../../api/json.ts';
-import { isNamespace, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { isNamespace, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { isBuiltInGroup } from '../objects/builtIn.ts';
+import { textAt } from '../objects/pointer.ts';
 import { CLAIM, userOf } from '../plan/successors.ts';
 import type { Claim, KeptForClaims, LeavingEntry, Snapshot, User } from './snapshot.ts';
 
@@ -21,6 +24,19 @@ export interface Password extends KeptForClaims {
 
 export function isSecret({ group, kind }: ObjectKey): boolean {
   return group === '' && kind === 'Secret';
+}
+
+/** Where operators take the name of the Secret that they make, if it is not the name of the resource. */
+const TARGETS = [
+  ...['/spec/target/name', '/spec/secretName', '/spec/destination/name', '/spec/template/metadata/name'],
+  ...['/spec/writeConnectionSecretToRef/name', '/spec/managedSecretReference/secretName'],
+];
+
+/** Whether a manifest is a custom resource with the name of a Secret, or with that target. */
+export function mayMake(manifest: KubeObject, secret: ObjectKey): boolean {
+  const { group, namespace, name } = keyOf(manifest);
+  if (isBuiltInGroup(group) || group === GROUP || namespace !== secret.namespace) return false;
+  return name === secret.name || TARGETS.some((path) => textAt(manifest, path) === secret.name);
 }
 
 /** @returns undefined if the Secret has no valid mark */

@@ -2,6 +2,9 @@
 import type { Release } from '../../api/release.ts';
 import { rollsBack } from '../rollout/rollout.ts';
 
+/** Ends the reason of such a wait. Other waits for a grace can have no end either, as during a pin. */
+export const MAY_RETURN = 'an automatic rollback may still need it';
+
 export interface WayBack {
   /** The renders that a rollback may apply. */
   renderRefs: string[];
@@ -26,6 +29,7 @@ export function wayBackOf(
 /** The version has just become `lastHealthy`. The next reconcile deletes the storage that has waited for this, or says until when it stays. */
 export function isWaitOutdated({ status = {} }: Release): boolean {
   const { lastHealthy, lastSuccessful, unpruned } = status;
-  const isOpen = unpruned?.objects.some((one) => one.for === 'Grace' && one.until === undefined) === true;
+  const isOpen =
+    unpruned?.objects.some((one) => one.until === undefined && one.why.endsWith(MAY_RETURN)) === true;
   return isOpen && lastHealthy?.renderRef === lastSuccessful?.renderRef;
 }

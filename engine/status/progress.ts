@@ -117,6 +117,8 @@ interface OfUnapplied {
 interface OfEnding {
   /** See `status.removedBy`. */
   removedBy?: string | undefined;
+  overlaps?: NonNullable<ReleaseStatus['overlaps']>;
+  leftNamespaces?: NonNullable<ReleaseStatus['leftNamespaces']>;
   /** Why the reconcile ended early. */
   stop?: Stop | undefined;
   /** What Ready says while the reconcile continues; absent at its end, when the other conditions decide. */

@@ -5,6 +5,7 @@ import {
   MAX_NOT_RESTORED,
   MAX_UNVERIFIED,
   MAX_UNVERIFIED_TEXT,
+  MAX_WARNINGS,
   MAX_WAVES,
 } from '../../api/limits.ts';
 import type {
@@ -83,6 +84,8 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     unpruned: progress.waiting === undefined ? before.unpruned : unprunedOf(progress.waiting),
     graces: progress.waiting === undefined ? before.graces : gracesIn(progress.waiting),
     removedBy: 'removedBy' in progress ? progress.removedBy : before.removedBy,
+    overlaps: someOf(progress.overlaps ?? before.overlaps, MAX_WARNINGS),
+    leftNamespaces: someOf(progress.leftNamespaces ?? before.leftNamespaces, MAX_WARNINGS),
     arrival: applied?.by === 'Sync' ? undefined : before.arrival,
     sync: requests.sync,
     inventory,
@@ -146,7 +149,7 @@ function runningOf(
   return renderRef === undefined || renderRef === lastAttempted?.renderRef ? undefined : { renderRef };
 }
 
-function someOf(items: readonly string[] = [], most: number): string[] | undefined {
+function someOf<T>(items: readonly T[] = [], most: number): T[] | undefined {
   return items.length === 0 ? undefined : items.slice(0, most);
 }
 

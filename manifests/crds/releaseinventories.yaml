@@ -207,6 +207,10 @@ spec:
                                 description: When the wait ends by itself. If absent, it has no limit.
                                 format: date-time
                                 maxLength: 64
+                              successor:
+                                type: string
+                                description: A new custom resource in the render that may not be able to make its Secret while the object exists.
+                                maxLength: 1024
                               users:
                                 type: array
                                 items:

@@ -3432,6 +3432,10 @@ spec:
                             description: When the wait ends by itself. If absent, it has no limit.
                             format: date-time
                             maxLength: 64
+                          successor:
+                            type: string
+                            description: A new custom resource in the render that may not be able to make its Secret while the object exists.
+                            maxLength: 1024
                           users:
                             type: array
                             items:
@@ -3446,6 +3450,56 @@ spec:
                       maxItems: 20
                       x-kubernetes-list-type: atomic
                   description: Objects that have left the render, and wait to be deleted or handed over.
+                overlaps:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - removed
+                      - other
+                      - message
+                    properties:
+                      removed:
+                        type: string
+                        description: UID of the removed Release.
+                        maxLength: 128
+                      other:
+                        type: string
+                        description: UID of the other Release.
+                        maxLength: 128
+                      message:
+                        type: string
+                        description: What both need, and the command that ends the grace.
+                        maxLength: 2048
+                    description: One such pair.
+                  description: Set on a removed Release that still runs, on its parent, and on each Release that has begun to mount its claim or needs its port.
+                  maxItems: 10
+                  x-kubernetes-list-type: atomic
+                leftNamespaces:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - name
+                      - uid
+                      - why
+                    properties:
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 63
+                      uid:
+                        type: string
+                        description: Its UID.
+                        maxLength: 128
+                      why:
+                        type: string
+                        description: The reason, for people.
+                        maxLength: 4096
+                    description: One Namespace.
+                  description: The last Namespaces that a prune has left because of objects in them. They may have been deleted since.
+                  maxItems: 10
+                  x-kubernetes-list-type: atomic
                 awaited:
                   type: array
                   items:

@@ -44,6 +44,7 @@ export function whyData(report: WhyReport): Record<string, unknown> {
     ...(gate === undefined ? {} : { gate: gateData(gate) }),
     ...(hooks.length === 0 ? {} : { hooks }),
     ...(release.status?.unpruned && { unpruned: release.status.unpruned }),
+    ...(report.warnings.length > 0 && { warnings: report.warnings }),
     objects: objects.map(objectData),
     remedies: remediesOf(report),
   };
@@ -79,6 +80,9 @@ export function whyPage(report: WhyReport, page: Page): string[] {
   return joinSections([
     [...verdict(report, page), ...details(report, page)],
     rolloutFields(report.release, page),
+    report.warnings.flatMap((warning) =>
+      warning.split(' – ').flatMap((line, at) => field(page, at === 0 ? 'Warning' : '', line, 'warn')),
+    ),
     gateFacts(report, page),
     hookTable(hooksOf(report), page),
     objectsHeading(report),

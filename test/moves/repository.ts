@@ -24,6 +24,9 @@ export const SET = 'apps';
 /** The names of a workload, the claim that it mounts, and the Secret that it reads. A chart generates the password. */
 export const DATABASE = { workload: 'thing-db', claim: 'thing-db-data', secret: 'thing-db-login' };
 
+/** The names of a workload without a claim, and of the generated key with which it encrypts the data of the database. */
+export const WEB = { workload: 'thing-web', key: 'thing-web-key' };
+
 export const COLLECTIONS = {
   PersistentVolumeClaim: '/api/v1/namespaces/*/persistentvolumeclaims',
   StatefulSet: '/apis/apps/v1/namespaces/*/statefulsets',
@@ -106,10 +109,14 @@ function manifestOf({ name, kind }: Thing, { namespaces: [namespace] }: Site): o
     { name: 'data', persistentVolumeClaim: { claimName: DATABASE.claim } },
     { name: 'login', secret: { secretName: DATABASE.secret } },
   ];
+  const volumesOf: Record<string, object[]> = {
+    [DATABASE.workload]: volumes,
+    [WEB.workload]: [{ name: 'key', secret: { secretName: WEB.key } }],
+  };
   const workload = {
     replicas: 0,
     selector: { matchLabels: labels },
-    template: { metadata: { labels }, spec: { ...POD, ...(name === DATABASE.workload && { volumes }) } },
+    template: { metadata: { labels }, spec: { ...POD, volumes: volumesOf[name] } },
   };
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   const specs = {
@@ -123,21 +130,27 @@ function manifestOf({ name, kind }: Thing, { namespaces: [namespace] }: Site): o
   return { apiVersion: specs[kind] === workload ? 'apps/v1' : 'v1', kind, metadata, spec: specs[kind] };
 }
 
-/** The objects of a commit, with the one that keeps each folder from being empty. */
+/** The objects of a commit, with the one that keeps each folder from being empty. The web server and its key are where the claim of the database is. */
 export function thingsOf({ folders, things }: Tree): Thing[] {
   return [
     ...things,
+    ...things
+      .filter(({ name }) => name === DATABASE.claim)
+      .flatMap(({ folder }): Thing[] => [
+        { name: WEB.workload, kind: 'Deployment', folder },
+        { name: WEB.key, kind: 'Secret', folder },
+      ]),
     ...folders.map(({ name }): Thing => ({ name: `thing-of-${name}`, kind: 'ConfigMap', folder: name })),
   ];
 }
 
 /** The password is made once and then looked up, as in many public charts. */
-function passwordIn({ namespaces: [namespace = ''] }: Site): string {
+function passwordIn({ namespaces: [namespace = ''] }: Site, name: string): string {
   return `apiVersion: v1
 kind: Secret
-metadata: {name: ${DATABASE.secret}, namespace: ${namespace}}
+metadata: {name: ${name}, namespace: ${namespace}}
 data:
-  password: {{ dig "data" "password" (randAlpha 12 | b64enc) (lookup "v1" "Secret" "${namespace}" "${DATABASE.secret}") }}
+  password: {{ dig "data" "password" (randAlpha 12 | b64enc) (lookup "v1" "Secret" "${namespace}" "${name}") }}
 `;
 }
 
@@ -148,7 +161,11 @@ export function filesOf(tree: Tree, site: Site): Record<string, string> {
     if (folder) files[`${pathOf(folder)}/${folder.isChart ? 'templates/' : ''}${name}.yaml`] = text;
   };
   for (const thing of thingsOf(tree)) {
-    const text = thing.name === DATABASE.secret ? passwordIn(site) : sourceOf(manifestOf(thing, site));
+    const isChart = tree.folders.some((one) => one.name === thing.folder && one.isChart);
+    const text =
+      thing.name === DATABASE.secret || (thing.name === WEB.key && isChart)
+        ? passwordIn(site, thing.name)
+        : sourceOf(manifestOf(thing, site));
     put(thing.folder, thing.name, text);
   }
   for (const folder of tree.folders) {

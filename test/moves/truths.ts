@@ -1,7 +1,7 @@
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Commit } from './histories.ts';
-import { DATABASE, thingsOf } from './repository.ts';
+import { DATABASE, thingsOf, WEB } from './repository.ts';
 
 /** The objects and Releases of a history on the cluster, by name. */
 export type Live = ReadonlyMap<string, KubeObject>;
@@ -20,7 +20,8 @@ export class Truths {
       return uid !== this.#first.get(name)?.metadata.uid || deletionTimestamp !== undefined;
     };
     const inGit = [...thingsOf(tree), ...tree.folders].map(({ name }) => name);
-    const wanted = inGit.filter((name) => !unwanted.includes(name));
+    const late = [...unwanted, ...(unwanted.includes(DATABASE.claim) ? Object.values(WEB) : [])];
+    const wanted = inGit.filter((name) => !late.includes(name));
     const claims = [...this.#first].flatMap(([name, { kind }]) =>
       kind === 'PersistentVolumeClaim' ? name : [],
     );
@@ -33,6 +34,9 @@ export class Truths {
         .filter(isLost)
         .map((name) => `${name} is in use, and was deleted`),
       ...inGrace.filter(isLost).map((name) => `${name} was deleted in its grace`),
+      ...(inGrace.includes(DATABASE.claim) && isLost(WEB.key)
+        ? [`${DATABASE.claim} has lost the key of its data`]
+        : []),
       ...(isLost(DATABASE.claim) || passwords[0] === passwords[1]
         ? []
         : [`${DATABASE.claim} has lost its password`]),

@@ -57,6 +57,7 @@ async function dryRunOf(run: ReleaseRun, current: CurrentRender, to: string): Pr
   const plan = planFor(planOf(differing.map(({ object }) => object)), release);
   const tested = await testObjects({
     cluster: services.target,
+    applier: { release, home: services.home.client },
     plan,
     bodies,
     unknown,

@@ -43,6 +43,7 @@ const user = { key: KEYS.workload, state: '', names: BOTH, secrets: [KEYS.secret
 const FOREIGN = { ...user, uids: ['foreign'], isEnding: false, applied: undefined };
 const USERS = {
   foreign: FOREIGN,
+  'of the claim': { ...FOREIGN, names: setOf('claim'), secrets: [] },
   terminating: { ...FOREIGN, isEnding: true },
   'of a deleted Release': { ...FOREIGN, goesWith: ['1'] },
   'of the resource': { ...FOREIGN, uids: ['pod', 'resource'] },
@@ -69,7 +70,11 @@ type Flag =
   | 'urgent'
   | 'unseen'
   | 'owned claim'
-  | 'in the last render';
+  | 'in the last render'
+  | 'pinned'
+  | 'read by a workload'
+  | 'beside a deferred claim'
+  | 'replaced by a resource';
 
 interface Case {
   relatives?: (keyof typeof RELATIVES)[];
@@ -108,7 +113,10 @@ function decide(names: Name[], given: Case) {
         annotations: { [PRUNE_CONFIRMED]: isConfirmed ? confirmed.join() : '' },
         ...(isDeleted && { deletionTimestamp: timeOf(0) }),
       },
-      spec: { syncPolicy: { prune: { confirm: is.includes('listed') ? ['persistentvolumeclaim'] : [] } } },
+      spec: {
+        syncPolicy: { prune: { confirm: is.includes('listed') ? ['persistentvolumeclaim'] : [] } },
+        ...(is.includes('pinned') && { pin: { history: 1 } }),
+      },
     },
     manifests: is.includes('named') ? [POD] : [],
     relatives: relatives.map((name) => RELATIVES[name]),
@@ -122,9 +130,17 @@ function decide(names: Name[], given: Case) {
       markedAt === undefined ? [] : [[keyString(KEYS.secret), { claims: ['x'], at: timeOf(markedAt) }]],
     ),
     storage: new Map(
-      storage.map((name) => [keyString(KEYS[name]), { graceMs: GRACE, ...(name === 'child' && { needs }) }]),
+      storage.map((name) => [
+        keyString(KEYS[name]),
+        { graceMs: GRACE, takesClaim: name === 'resource', ...(name === 'child' && { needs }) },
+      ]),
     ),
     spared: setOf(...spared),
+    named: is.includes('read by a workload') ? setOf('secret') : setOf(),
+    deferred: is.includes('beside a deferred claim') ? [{ ...KEYS.claim, leaving: { at: timeOf(0) } }] : [],
+    successors: new Map(
+      is.includes('replaced by a resource') ? [[keyString(KEYS.secret), KEYS.resource]] : [],
+    ),
     ...{ isDeletedByUser: is.includes('deleted'), isUrgent: is.includes('urgent'), limitMs: LIMIT, now },
   });
 }
@@ -205,6 +221,37 @@ describe.each<[string, [Case, string, string][]]>([
       [{ storage: ['claim'], relatives: ['awaits'] }, 'Handover', 'Handover'],
       [{ storage: ['claim'], is: ['confirmed'] }, 'go', 'go'],
       [{ storage: ['claim'], is: ['deleted'] }, 'go', 'go'],
+      [{ storage: ['claim'], leaving: { graceFrom: timeOf(0) }, now: GRACE, is: ['pinned'] }, 'go', 'Grace'],
+      [{ storage: ['claim'], is: ['pinned', 'confirmed'] }, 'go', 'go'],
+      [{ is: ['pinned'] }, 'go', 'go'],
+    ],
+  ],
+  [
+    'A Secret that any workload has read',
+    [
+      [{ is: ['read by a workload'] }, 'go', 'go'],
+      [{ is: ['read by a workload'], storage: ['claim'] }, 'Grace', 'Grace'],
+      [{ is: ['read by a workload', 'listed'], storage: ['claim'] }, 'Grace', 'Confirmation'],
+      [
+        { is: ['read by a workload'], storage: ['claim'], leaving: { graceFrom: timeOf(0) }, now: GRACE },
+        'go',
+        'go',
+      ],
+      [{ is: ['read by a workload'], storage: ['claim'], spared: ['claim'] }, 'go', 'Grace'],
+      [{ is: ['read by a workload', 'confirmed'], storage: ['claim'] }, 'go', 'go'],
+      [{ is: ['read by a workload', 'beside a deferred claim'] }, 'Grace', 'go'],
+      [{ is: ['read by a workload'], storage: ['claim'], users: ['of the claim'] }, 'Grace', 'Workload'],
+      [
+        {
+          is: ['read by a workload'],
+          storage: ['claim'],
+          users: ['of the claim'],
+          leaving: { graceFrom: timeOf(0) },
+          now: GRACE,
+        },
+        'go',
+        'Workload',
+      ],
     ],
   ],
   [
@@ -264,6 +311,20 @@ test.each<[Case, string]>([
   [{ markedAt: 0 }, 'Claim'],
 ])('With %j, a resource that owns a Secret gets %s', (given, expected) => {
   expect(wordsFor(['resource', 'workload'], given)[0]).toBe(expected);
+});
+
+test.each<[Flag[], string]>([
+  [['listed'], 'Confirmation'],
+  [['listed', 'deleted'], 'Confirmation'],
+  [['listed', 'confirmed'], 'go'],
+  [['deleted'], 'go'],
+])('With %j, a resource that would take a claim along gets %s', (is, expected) => {
+  expect(wordsFor(['resource'], { storage: ['resource'], is })).toEqual([expected]);
+});
+
+test('A Secret that is in use names the new resource that it may block', () => {
+  const [verdict] = decide(['secret'], { is: ['named', 'replaced by a resource'] }).verdicts.values();
+  expect(verdict).toMatchObject({ wait: { for: 'Workload', successor: 'example.com/Password x in apps' } });
 });
 
 test('What a Release in its grace needs waits with it', () => {
