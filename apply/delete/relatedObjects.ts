@@ -6,6 +6,8 @@ import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
 import { isApplied, mayBeFilled, mayHoldData } from '../../engine/plan/deletion.ts';
 import { CLAIM, isVolume, userOf } from '../../engine/plan/successors.ts';
+import { isConfirmedDespiteUse } from '../../engine/prune/confirmation.ts';
+import { isSecret } from '../../engine/prune/passwords.ts';
 import { isForbidden, isNotFound, isUnserved, unless } from '../../kube/transport/errors.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
 import type { DeletionDecision, DeletionScope } from './scope.ts';
@@ -92,10 +94,16 @@ async function dataNear(scope: DeletionScope, targets: readonly Deletable[]): Pr
   const isOwned = (live: KubeObject): boolean =>
     live.metadata.ownerReferences?.some(({ controller }) => controller === true || !isCustom(keyOf(live))) ===
     true;
+  const named = new Set(
+    listed.filter((entry) => isConfirmedDespiteUse(entry, release)).map(({ uid }) => uid),
+  );
+  // The user has named its owner in `release prune`, so that another resource can make the Secret.
+  const isGivenUp = (live: KubeObject): boolean =>
+    isSecret(keyOf(live)) && live.metadata.ownerReferences?.some(({ uid }) => named.has(uid)) === true;
   const stays = (live: KubeObject): boolean =>
     staying.has(uidOf(live)) ||
     (isApplied(live) && (isKept(live, release) || isOwnedByAnother(live, release))) ||
-    userOf(keyOf(live), manifests) !== undefined;
+    (userOf(keyOf(live), manifests) !== undefined && !isGivenUp(live));
   const found = await pMap(types.values(), list, { concurrency: CONCURRENCY });
   return found.flat().filter((live) => isOwned(live) && stays(live));
 }

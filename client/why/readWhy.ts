@@ -1,3 +1,4 @@
+import { isOwnedByAnother } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { leftNamespaceText } from '../../engine/status/warnings.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
@@ -48,7 +49,7 @@ export async function readWhy(
   );
 }
 
-/** No watch tells the controller when a Namespace that it has left is deleted. If you may not read one, it is named all the same. */
+/** No watch tells the controller when a Namespace that it has left is deleted or adopted. If you may not read one, it is named all the same. */
 async function leftNamespaces(session: Session, release: Release): Promise<string[]> {
   const { leftNamespaces: left = [] } = release.status ?? {};
   if (left.length === 0) return [];
@@ -56,9 +57,10 @@ async function leftNamespaces(session: Session, release: Release): Promise<strin
     const live = await Promise.all(
       left.map(({ name }) => client.get(NAMESPACES, { name }).catch(unlessGone)),
     );
-    const uids = live.flatMap((one) =>
-      one?.metadata.deletionTimestamp === undefined ? (one?.metadata.uid ?? []) : [],
-    );
+    const uids = live
+      .filter((one) => one !== undefined)
+      .filter((one) => one.metadata.deletionTimestamp === undefined && !isOwnedByAnother(one, release))
+      .map(({ metadata }) => metadata.uid);
     return left.filter(({ uid }) => uids.includes(uid));
   }).catch((error: unknown) => {
     if (!(error instanceof CliProblem || error instanceof KubeError)) throw error;

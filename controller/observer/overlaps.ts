@@ -7,7 +7,7 @@ import type { Maker } from '../../engine/prune/neighbors.ts';
 import { type Grace, type Overlap, overlapFor } from '../../engine/prune/overlap.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 
-type Check = (other: Release) => Overlap | undefined;
+type Check = (other: Release, sharers: Set<string | undefined>) => Overlap | undefined;
 
 /** The removed Release finds its overlaps, and writes them into its status. The others copy them from there. */
 export class Overlaps {
@@ -17,7 +17,9 @@ export class Overlaps {
   /** By the UIDs of the removed Releases. */
   readonly #graces = new Map<string | undefined, Omit<Grace, 'top'>>();
   /** By the keys of the Releases that run in a grace. */
-  readonly #checks = new Map<string, Check>();
+  readonly #checks = new Map<string, (other: Release) => Overlap | undefined>();
+  /** By the same keys: the UIDs of the Releases that have shared a claim since before the removal. */
+  readonly #sharers = new Map<string, Set<string | undefined>>();
   /** The removed Releases that have overlaps, by key. */
   readonly #reporting = new Map<string, Release>();
 
@@ -34,6 +36,7 @@ export class Overlaps {
       onUpdate: (release, before) => this.#changed(release, before),
       onDelete: (release) => {
         this.#checks.delete(storeKey(release));
+        this.#sharers.delete(storeKey(release));
         this.#changed({ ...release, status: {} }, release);
       },
     });
@@ -64,7 +67,16 @@ export class Overlaps {
       (other.spec.clusterRef === undefined || other.metadata.namespace === release.metadata.namespace) &&
       other.metadata.deletionTimestamp === undefined &&
       this.graceOf(other) === undefined;
-    const ofRivals = check && ((other: Release) => (isRival(other) ? check(other) : undefined));
+    const ofRivals =
+      check &&
+      ((other: Release) =>
+        isRival(other)
+          ? check(
+              other,
+              this.#sharers.getOrInsertComputed(storeKey(release), () => new Set()),
+            )
+          : undefined);
+    if (this.graceOf(release) === undefined) this.#sharers.delete(storeKey(release));
     if (ofRivals === undefined) this.#checks.delete(storeKey(release));
     else this.#checks.set(storeKey(release), ofRivals);
     const own = ofRivals === undefined ? [] : this.#releases.list().flatMap((other) => ofRivals(other) ?? []);
@@ -101,5 +113,6 @@ export class Overlaps {
 }
 
 function ownOverlaps({ metadata, status }: Release): Overlap[] {
+  if (metadata.deletionTimestamp !== undefined) return [];
   return status?.overlaps?.filter(({ removed }) => removed === metadata.uid) ?? [];
 }

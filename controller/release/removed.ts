@@ -2,7 +2,7 @@ import { isNamespace, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { asNeighbor } from '../../engine/prune/neighbors.ts';
-import { overlapOf } from '../../engine/prune/overlap.ts';
+import { hasSharedBefore, overlapOf } from '../../engine/prune/overlap.ts';
 import { withoutObjects } from '../../engine/rollout/renders.ts';
 import type { Halt } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
@@ -62,7 +62,13 @@ export function warningsOf(
   const removed = grace &&
     current && { release, grace, manifests: objectsOfPlan(current.plan).map(({ object }) => object) };
   const check =
-    removed && ((other: Release) => overlapOf(removed, other, wishes.get(other)?.wishes.mounts ?? []));
+    removed &&
+    ((other: Release, sharers: Set<string | undefined>) => {
+      const rendered = wishes.get(other)?.wishes;
+      if (rendered !== undefined && hasSharedBefore(removed, other, rendered))
+        sharers.add(other.metadata.uid);
+      return overlapOf(removed, other, sharers.has(other.metadata.uid) ? undefined : rendered);
+    });
   const hasReturned = (name: string): boolean =>
     current !== undefined &&
     objectsOfPlan(current.plan).some(({ key }) => isNamespace(key) && key.name === name);

@@ -1,10 +1,11 @@
 // A removed Release keeps running, which can be in the way of its successor (docs/reference/deletion.md, "Warnings").
-import { describe, type KubeObject, keyOf, type ObjectKey } from '../../api/object.ts';
+import { describe, type KubeObject, keyOf, keyString, type ObjectKey } from '../../api/object.ts';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { addressesIn, holdsAddress } from '../plan/denials.ts';
 import { userOf } from '../plan/successors.ts';
 import { pruneCommand } from '../status/unpruned.ts';
 import { asNeighbor, type Maker } from './neighbors.ts';
+import type { Wishes } from './wishes.ts';
 
 export type Overlap = NonNullable<ReleaseStatus['overlaps']>[number];
 
@@ -24,34 +25,50 @@ export interface Removed {
   manifests: readonly KubeObject[];
 }
 
-/**
- * @param mounts the claims that the workloads of the other Release mount
- * @returns undefined if the other Release needs nothing of the removed one, or has shared its claim before the removal
- */
+/** What the last render of another Release has. */
+type Rendered = Pick<Wishes, 'renderRef' | 'keys' | 'mounts'>;
+
+/** A workload that the other Release takes over is no second one. */
+function sharedClaim({ manifests }: Removed, { keys, mounts }: Rendered): ObjectKey | undefined {
+  const own = mounts.length === 0 ? [] : manifests.filter((one) => !keys.has(keyString(keyOf(one))));
+  return mounts.find((key) => userOf(key, own) !== undefined);
+}
+
+/** Whether the other Release has mounted a claim of the removed one since before the removal. Its later versions get no warning either. */
+export function hasSharedBefore(removed: Removed, other: Release, rendered: Rendered): boolean {
+  const isApplied = rendered.renderRef === other.status?.lastSuccessful?.renderRef;
+  return isApplied && sharedClaim(removed, rendered) !== undefined && !hasBegun(removed, other);
+}
+
+/** @returns undefined if the other Release needs nothing of the removed one, or has shared its claim before the removal */
 export function overlapOf(
   removed: Removed,
   other: Release,
-  mounts: readonly ObjectKey[],
+  rendered: Rendered | undefined,
 ): Overlap | undefined {
   const { release, grace, manifests } = removed;
   const refusal = other.status?.lastAttempted?.failure?.message ?? '';
-  const service = manifests.find((one) => one.kind === 'Service' && holdsAddress(refusal, one));
-  const claim = mounts.find((key) => userOf(key, manifests) !== undefined);
+  const service =
+    refusal === ''
+      ? undefined
+      : manifests.find((one) => one.kind === 'Service' && holdsAddress(refusal, one));
+  const claim = rendered && sharedClaim(removed, rendered);
   const conflict =
     service === undefined
       ? claim && hasBegun(removed, other) && `has begun to mount ${describe(claim)}, which both may write to`
       : `needs ${addressesIn(refusal).join(', ')}, which ${describe(keyOf(service))} has`;
   if (typeof conflict !== 'string') return undefined;
-  const command =
-    grace.remover.kind === 'Release'
-      ? pruneCommand(grace.remover, `release/${grace.top.metadata.name}`)
-      : pruneCommand(grace.top);
+  const { name, namespace = '' } = grace.top.metadata;
+  // A set deletes a Release only after its successor has begun, which cannot begin without the port.
+  const inSet =
+    service === undefined ? pruneCommand(grace.top) : `kubectl delete release ${name} -n ${namespace}`;
+  const command = grace.remover.kind === 'Release' ? pruneCommand(grace.remover, `release/${name}`) : inSet;
   return {
     removed: release.metadata.uid ?? '',
     other: other.metadata.uid ?? '',
     message:
       `the removed Release ${release.metadata.name} runs until its grace is over, and ${asNeighbor(other, release).name} ${conflict} – ` +
-      `to delete the removed one now, with the storage that no other workload uses: ${command}`,
+      `if the removal was a mistake, revert it. To delete the removed one now, with the storage that no other workload uses: ${command}`,
   };
 }
 

@@ -13,6 +13,7 @@ export interface Warning {
 
 /** The warnings about what still waits. */
 export function pruneWarnings(release: Pick<Release, 'metadata' | 'status'>): Warning[] {
+  if (release.metadata.deletionTimestamp !== undefined) return [];
   const { overlaps = [], unpruned } = release.status ?? {};
   const ofSecrets = (unpruned?.objects ?? []).flatMap(({ object, successor }): Warning[] => {
     if (successor === undefined) return [];

@@ -11,8 +11,8 @@ const objectOf = (apiVersion: string, kind: string, name: string, rest = {}) => 
 });
 const releaseOf = (name: string, status = {}) =>
   objectOf('core.convoy.kumodo.io/v1alpha1', 'Release', name, { status });
-const mounting = (apiVersion: string, kind: string) =>
-  objectOf(apiVersion, kind, 'db', {
+const mounting = (apiVersion: string, kind: string, name = 'next') =>
+  objectOf(apiVersion, kind, name, {
     spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] } } },
   });
 const DATABASE = mounting('apps/v1', 'Deployment');
@@ -23,7 +23,7 @@ const parent = releaseOf('all', { lastAttempted: { revision: 'removing' } });
 const removed = {
   release: old,
   grace: { remover: parent, top: old, since: REMOVAL },
-  manifests: [DATABASE, SERVICE],
+  manifests: [mounting('apps/v1', 'Deployment', 'db'), SERVICE],
 };
 const refused = (port: number) => ({
   at: REMOVAL,
@@ -49,11 +49,17 @@ test.each([
     [DATABASE],
     undefined,
   ],
+  [
+    'takes the workload over',
+    { lastAttempted: { at: REMOVAL } },
+    [mounting('apps/v1', 'Deployment', 'db')],
+    undefined,
+  ],
   ['backs it up', { lastAttempted: { at: REMOVAL } }, [mounting('batch/v1', 'Job')], undefined],
   ['needs the port', { lastAttempted: refused(30_080) }, [], 'needs 30080, which Service db in apps has'],
   ['needs another port', { lastAttempted: refused(30_081) }, [], undefined],
 ])('A Release that %s', (_, status, objects, text) => {
-  const overlap = overlapOf(removed, releaseOf('new', status), wishesOf({ renderRef: '', objects }).mounts);
+  const overlap = overlapOf(removed, releaseOf('new', status), wishesOf({ renderRef: '', objects }));
   expect(overlap?.message).toEqual(
     text && expect.stringMatching(`${text}.*release prune all release/old -n apps$`),
   );
