@@ -13,6 +13,8 @@ export interface CommandMark {
   input?: string | undefined;
   /** The deadline that the Release had before a `--timeout` replaced it. */
   deadline?: string | undefined;
+  /** The same for `helm.hookTimeout`. It is empty if the Release had none. */
+  hookTimeout?: string | undefined;
 }
 
 export const MAX_COMMAND_TEXT = 256;
@@ -26,8 +28,8 @@ export function commandOf(release: { metadata: ObjectMeta } | undefined): Comman
   >;
   const { began, generation } = mark;
   if (!Number.isSafeInteger(began) || typeof generation !== 'number') return undefined;
-  const [by, input, deadline] = [mark.by, mark.input, mark.deadline].map((text) =>
-    typeof text === 'string' ? text.slice(0, MAX_COMMAND_TEXT) : undefined,
+  const [by, input, deadline, hookTimeout] = [mark.by, mark.input, mark.deadline, mark.hookTimeout].map(
+    (text) => (typeof text === 'string' ? text.slice(0, MAX_COMMAND_TEXT) : undefined),
   );
-  return { began: Number(began), generation, by, input, deadline };
+  return { began: Number(began), generation, by, input, deadline, hookTimeout };
 }

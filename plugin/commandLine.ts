@@ -11,7 +11,7 @@ import {
   withoutTool,
   withOwnFlags,
 } from './otherTools.ts';
-import { rejectHelmForms } from './helmForms.ts';
+import { rejectHelmForms, rejectInstallWithOutput } from './helmForms.ts';
 import { NOUNS, VERBS } from './verbs.ts';
 import type { Verb } from './verbs/verb.ts';
 
@@ -44,7 +44,10 @@ export function commandLine(args: readonly string[]): FoundVerb {
   if (verb !== undefined) rejectOtherMeaning(verb, rest, argv);
   if (error instanceof Error) throw invalidArguments(valueMissing(error), path);
   const parsed = withOwnFlags(path.join(' '), argv);
-  if (verb?.path[0] === 'apply') rejectHelmForms(parsed, rest);
+  if (verb?.path[0] === 'apply') {
+    rejectHelmForms(parsed, rest);
+    rejectInstallWithOutput(argv);
+  }
   rejectUnknownFlags(args, parsed, path);
   if (verb === undefined) return { help: path };
   rejectUnsupportedFlags(parsed, verb);

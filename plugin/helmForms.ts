@@ -71,3 +71,17 @@ export function rejectHelmForms(flags: Readonly<Record<string, unknown>>, words:
     exitCode: 2,
   });
 }
+
+/** helm deploys and then prints, so a pipeline with both flags would succeed without deploying. @throws CliProblem */
+export function rejectInstallWithOutput(flags: Readonly<Record<string, unknown>>): void {
+  const output = [flags['output']].flat().at(-1);
+  if ((flags['install'] ?? flags['i']) === undefined || (output !== 'json' && output !== 'yaml')) return;
+  throw new CliProblem('apply does not take --output beside --install', {
+    why: ['unlike in helm, --output prints a Release and deploys nothing'],
+    hints: [
+      `to deploy, remove --output. Then, for the result: kubectl convoy release status NAME -o ${output}`,
+      'to print a Release, remove --install',
+    ],
+    exitCode: 2,
+  });
+}

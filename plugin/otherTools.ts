@@ -82,7 +82,7 @@ const TOOLS: readonly string[] = ['helm', 'flux', 'argocd'];
 export const OTHER_SWITCHES: readonly string[] = [
   ...['install', 'i', 'debug', 'devel', 'generate-name', 'g', 'cleanup-on-fail'],
   ...['rollback-on-failure', 'server-side', 'force-conflicts', 'recursive', 'R'],
-  ...['dependency-update', 'disable-openapi-validation', 'enable-dns', 'force-replace', 'hide-notes'],
+  ...['disable-openapi-validation', 'enable-dns', 'force-replace', 'hide-notes'],
   ...['hide-secret', 'pass-credentials', 'plain-http', 'render-subchart-notes', 'reset-then-reuse-values'],
   ...['skip-crds', 'skip-schema-validation', 'recreate-pods', 'kube-insecure-skip-tls-verify'],
   ...['keep-history', 'no-hooks', 'wait-for-jobs', 'with-source', 'verbose', 'grpc-web', 'core', 'insecure'],
@@ -99,7 +99,7 @@ const SAME_FLAGS: Readonly<Record<string, Readonly<Record<string, FlagName | nul
     },
     ...{ install: null, i: null, 'wait-for-jobs': null },
     ...{ 'server-side': null, 'force-conflicts': null, recursive: null, R: null },
-    ...{ 'dependency-update': null, 'disable-openapi-validation': null, 'hide-secret': null },
+    ...{ 'disable-openapi-validation': null, 'hide-secret': null },
   },
   rollback: { wait: null, 'wait-for-jobs': null },
   delete: { wait: null },

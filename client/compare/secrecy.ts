@@ -71,6 +71,11 @@ export class Secrecy {
     return this.#redaction.apply(quoted.length === 0 ? text : withoutSecretValues(text, quoted));
   }
 
+  /** See Redaction.applyToLog. */
+  sayInLog(line: string): string {
+    return this.#redaction.applyToLog(line);
+  }
+
   sayKey({ group, kind, namespace, name }: ObjectKey): ObjectKey {
     return { group, kind, namespace: this.say(namespace), name: this.say(name) };
   }

@@ -1,6 +1,6 @@
 // What a render is about to do to the cluster, object by object (docs/guides/apply.md, "The list of changes").
 import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
-import { isOwnedBy } from '../../api/ownership.ts';
+import { isOwnedBy, labelledOwner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { partition, type TargetCluster } from '../../apply/cluster/cluster.ts';
 import { type Existing, readApplied, readUnapplied } from '../../apply/preview/existing.ts';
@@ -8,6 +8,8 @@ import type { ObjectPreview } from '../../apply/preview/objectPreview.ts';
 import { previewSync } from '../../apply/preview/preview.ts';
 import { Inventory } from '../../apply/stored/inventory.ts';
 import { planFor } from '../../engine/plan/chartPlan.ts';
+import { mayBeFilled } from '../../engine/plan/deletion.ts';
+import { type LostKey, lostKeys } from '../../engine/plan/lostKeys.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { holderOf } from '../../engine/plan/takeover.ts';
 import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
@@ -38,6 +40,8 @@ export interface ObjectChange {
   remark?: string | undefined;
   /** A sync may delete it, now or later. */
   mayGo?: boolean;
+  /** Set for a Secret or ConfigMap that no Release owns, and that loses values. */
+  lost?: { live: KubeObject; keys: LostKey[] } | undefined;
 }
 
 /** The objects of the plan by whether the Release has applied them. */
@@ -80,6 +84,15 @@ export async function findChanges(upcoming: Upcoming, foreign: readonly Foreign[
       return live ?? 'absent';
     },
   });
+  return changesIn(previews, { release, secrecy }, { own, others });
+}
+
+/** @param existing the live objects that the Release has applied, and the others, as far as they have been read */
+export function changesIn(
+  previews: readonly ObjectPreview[],
+  { release, secrecy }: Pick<Upcoming, 'release' | 'secrecy'>,
+  { own = new Map(), others = new Map() }: { own?: Existing; others?: Existing } = {},
+): ObjectChange[] {
   return previews.map((preview) => {
     const id = keyString(preview.key);
     const { remark, ...change } =
@@ -105,7 +118,7 @@ interface Before {
 
 /** The controller reports what the API server rejects: it may have other rights, and a hook may make room. */
 function asChange(
-  { action, error, isLeftToOthers }: ObjectPreview,
+  { key, action, error, isLeftToOthers, before, after }: ObjectPreview,
   { release, own, other }: Before,
 ): Verdict {
   const live = own ?? other;
@@ -113,10 +126,17 @@ function asChange(
   if (action === 'create') return { action };
   if (other !== undefined && live !== undefined && !isOwnedBy(live, release) && isLeftToOthers !== true) {
     const holder = holderOf(live);
-    return { action: 'take over', remark: holder && `from ${holder}` };
+    const keys =
+      mayBeFilled(key) && labelledOwner(live) === '' && before && after ? lostKeys(before, after) : [];
+    return {
+      action: 'take over',
+      remark: holder && `from ${holder}`,
+      ...(keys.length > 0 && { lost: { live, keys } }),
+    };
   }
   if (action === 'unchanged') return { action };
-  if (action === 'recreate') return { action: 'change', remark: 'it is deleted and created again' };
+  if (action === 'recreate')
+    return { action: 'change', remark: 'it is deleted and created again', mayGo: key.kind !== 'StatefulSet' };
   const right = missingRight(error?.cause);
   return { action: 'change', remark: right && `not tested, since you may not ${rightText(right)}` };
 }

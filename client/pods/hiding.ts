@@ -12,10 +12,14 @@ export type Hide = (text: string) => string;
  * Pods, their images and their logs are read from the cluster, where they can quote the secret values of any version that may still run.
  * A user who may not read Secrets sees what kubectl would show.
  */
-export async function hidingFor({ client }: Session, release: Release): Promise<Hide> {
-  const found = await Promise.all([currentValues(client, release), storedValues(client, release)]);
-  const redaction = new Redaction(found.flat());
+export async function hidingFor(session: Session, release: Release): Promise<Hide> {
+  const redaction = await redactionFor(session, release);
   return (text) => redaction.apply(text);
+}
+
+export async function redactionFor({ client }: Session, release: Release): Promise<Redaction> {
+  const found = await Promise.all([currentValues(client, release), storedValues(client, release)]);
+  return new Redaction(found.flat());
 }
 
 /** The store may be a registry, which the plugin does not read. */

@@ -185,7 +185,7 @@ export function isByHand({ manager = '', operation, subresource }: ManagedFields
 /**
  * Predicts the object after the take-over and the next apply: fields that only kubectl owned are removed. Only fields
  * in the last applied manifest are considered, because the others are mostly defaults, which the API server sets
- * again.
+ * again. The keys of a Secret or ConfigMap are never defaults.
  */
 export function afterTakeOver(object: KubeObject): KubeObject {
   const entries = managedFieldsOf(object);
@@ -197,6 +197,11 @@ export function afterTakeOver(object: KubeObject): KubeObject {
     .map(({ manager, operation, fieldsV1 = {} }) =>
       operation === 'Apply' || manager === 'kubectl-edit' ? fieldsV1 : (within(fieldsV1, sent) ?? {}),
     );
+  for (const entry of ['/Secret', '/ConfigMap'].includes(groupKindOf(object)) ? entries : []) {
+    const found = predecessorIn(object, entry);
+    const fields = (found && handedOver(entry, found, object)) ?? {};
+    handed.push(...['data', 'binaryData'].flatMap((map) => partAt(fields, [map]) ?? []));
+  }
   const kept = entries.flatMap((entry) => (isHanded(entry) ? restOf(entry, object) : [entry]));
   return without(object, handed.reduce(union, {}), fieldsOf(kept)) as KubeObject;
 }

@@ -138,12 +138,12 @@ export const replicaSet: HealthCheck = ({ spec, status }) => {
   return healthy(wanted === 0 ? 'scaled to 0' : share(available, wanted, 'replica', 'available'));
 };
 
+export const ON_DELETE = 'waiting for pods to be deleted manually (OnDelete)';
+
 /** Result for workloads that replace a pod only after a user deletes it (update strategy OnDelete). */
 function manualDeletion(old: number): Assessment {
   const run = old === 1 ? 'runs' : 'run';
-  return progressing(
-    `waiting for pods to be deleted manually (OnDelete): ${count(old, 'pod')} still ${run} the old revision`,
-  );
+  return progressing(`${ON_DELETE}: ${count(old, 'pod')} still ${run} the old revision`);
 }
 
 export const statefulSet: HealthCheck = (subject) => {

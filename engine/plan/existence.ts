@@ -22,6 +22,8 @@ export interface AdoptionFacts {
  */
 export function adoptionObstacle({ adoptionPolicy, live, isOurs, owner }: AdoptionFacts): string | undefined {
   if (owner !== undefined && !mayTake(adoptionPolicy, live, isOurs)) {
+    if (groupKindOf(live) === '/Namespace')
+      return `belongs to the Release ${describeOwner(owner)}: remove the Namespace from the folder of one of the two Releases, which can still have objects in it`;
     return `belongs to the Release ${describeOwner(owner)}: remove it from one of the two Releases, rename it, or annotate it here with ${ADOPTION_POLICY}: Always to take it over. This stops the other Release`;
   }
   if (adoptionPolicy !== 'Never' || isOurs) return undefined;

@@ -34,8 +34,21 @@ export class Redaction {
   }
 
   apply(message: string): string {
+    return this.#without(message, () => true);
+  }
+
+  /** A log is free text, in which a short value such as `postgres` is also a part of other words. So that is hidden only as a whole word. */
+  applyToLog(line: string): string {
+    return this.#without(
+      line,
+      ([start, end]) =>
+        end - start > FRAGMENT || !/[\p{L}\d]/u.test(`${line[start - 1] ?? ''}${line[end] ?? ''}`),
+    );
+  }
+
+  #without(message: string, isHidden: (span: Span) => boolean): string {
     if (message === '') return message;
-    const spans = this.#spansIn(message);
+    const spans = this.#spansIn(message)?.filter(isHidden);
     if (spans === undefined) return ALL_HIDDEN;
     let [redacted, done] = ['', 0];
     for (const [start, end] of spans.sort((a, b) => a[0] - b[0])) {

@@ -40,7 +40,16 @@ export function formsOf(value: string): string[] {
   if (value.length >= FRAGMENT && !value.trim().includes('\n'))
     plain.push(value.trim().toUpperCase(), value.trim().toLowerCase());
   const escaped = encodeURIComponent(value.toWellFormed());
-  const all = [...plain, escaped, escaped.replaceAll('%20', '+'), ...inBase64(value)];
+  // Go, and so helm's `urlquery`, escapes more signs than JavaScript. Python leaves the slash.
+  const strict = escaped.replaceAll(
+    /[!'()*]/g,
+    (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
+  const inUrls = [escaped, strict, strict.replaceAll('%2F', '/')].flatMap((text) => [
+    text,
+    text.replaceAll('%20', '+'),
+  ]);
+  const all = [...plain, ...inUrls, ...inBase64(value)];
   return [...new Set(all)].filter((text) => text.length >= SHORTEST);
 }
 

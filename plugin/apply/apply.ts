@@ -23,9 +23,10 @@ export const apply: Command = async (given) => {
   refuseConflictingFlags(given);
   const flags = { ...asInHelm(given.flags), chart: await chartAddress(given) };
   if (flags.output !== 'table') return await (await import('./print.ts')).printRelease({ ...given, flags });
-  const call = {
+  const call: Applying = {
     ...given,
     flags,
+    replaced: [],
     commit: commitOf(flags.filenames[0]),
     isDeadlineOfTimeout: flags.deadlineMs !== given.flags.deadlineMs,
   };
@@ -33,14 +34,27 @@ export const apply: Command = async (given) => {
   let named: Promise<Named> | undefined;
   const attempt = (): Promise<number> =>
     Driver.use(call, (driver) => applyWith(call, driver, () => (named ??= readNamed(call))));
-  return await attempt().catch((error: unknown) => {
+  const code = await attempt().catch((error: unknown) => {
     if (!(error instanceof LeaseLost)) throw error;
     call.io.stderr.write(
       `Warning: ${error.message} for a while, as after a pause of this machine, and now continues.\n`,
     );
     return attempt();
   });
+  const replaced = toTakeBack(call);
+  if (INTERRUPTED.includes(code) && replaced.length > 0)
+    await (await import('./cancelled.ts')).goBackAfterSignal(call, replaced);
+  return code;
 };
+
+/** The exit codes after SIGINT and SIGTERM. */
+const INTERRUPTED = [130, 143];
+
+/** A second attempt has written the same Releases again. */
+function toTakeBack({ flags, replaced }: Applying): Release[] {
+  const first = new Map(replaced.toReversed().map((one) => [one.metadata.uid, one]));
+  return flags.atomic ? [...first.values()].filter(({ status }) => status?.lastHealthy !== undefined) : [];
+}
 
 async function applyWith(call: Applying, driver: Driver, readFiles: () => Promise<Named>): Promise<number> {
   // 1. Make the Releases that the command line wants.
@@ -59,7 +73,14 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
   const notes = beginNotes(prepared);
   let ended: RolloutView[] = [];
   const interrupted = await driver.run(
-    { ...workOf(prepared), before: () => createNamespaces(driver, missing) },
+    {
+      ...workOf(prepared),
+      before: () => createNamespaces(driver, missing),
+      afterInterrupt: (code) =>
+        INTERRUPTED.includes(code) && toTakeBack(call).length > 0
+          ? '--atomic takes the version back. To end at once, interrupt again'
+          : undefined,
+    },
     async (run) => {
       ended = await rollOut(call, driver, run, prepared);
       return 0;

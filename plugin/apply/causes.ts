@@ -1,6 +1,6 @@
 import { describe, keyString, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { type Hide, hidingFor } from '../../client/pods/hiding.ts';
+import { type Hide, redactionFor } from '../../client/pods/hiding.ts';
 import { readPods } from '../../client/pods/readPods.ts';
 import type { Session } from '../../client/session/session.ts';
 import { readLog } from '../../client/why/readWhy.ts';
@@ -13,7 +13,10 @@ import { workloadOf } from '../../kube/find.ts';
 import { PODS } from '../../kube/resource.ts';
 import { KubeError } from '../../kube/transport/errors.ts';
 import { type Reflector, reflectorOf } from '../../kube/watch/reflector.ts';
+import { Redaction } from '../../engine/source/redaction.ts';
+import type { Invocation } from '../cli/command.ts';
 import type { Io } from '../cli/io.ts';
+import { givenTexts } from './givenValues.ts';
 import type { SyncView } from '../release/syncPage.ts';
 import { redactionForPod } from '../../apply/live/podSecrets.ts';
 
@@ -40,6 +43,7 @@ export class Causes {
   readonly #session: Session;
   readonly #io: Io;
   readonly #hide: Hide;
+  readonly #readsLogs: boolean;
   readonly #stop = new AbortController();
   readonly #pods = new Map<string, Reflector<Pod>>();
   readonly #watching: Promise<void>[] = [];
@@ -51,10 +55,11 @@ export class Causes {
   #isFinal = false;
 
   /** @param hide for the secret values of a render that is not stored yet */
-  constructor(session: Session, io: Io, hide: Hide = (text) => text) {
+  constructor(session: Session, { io, flags }: Invocation, hide: Hide = (text) => text) {
     this.#session = session;
     this.#io = io;
     this.#hide = hide;
+    this.#readsLogs = !flags.noLogs;
   }
 
   /** @returns the causes so far */
@@ -117,9 +122,13 @@ export class Causes {
       for (const id of this.#found.keys()) if (!ids.has(id)) this.#found.delete(id);
       if (view === undefined || suspects.length === 0) return;
       try {
-        const ofRelease = await hidingFor(this.#session, view.release);
-        const hide: Hide = (text) => ofRelease(this.#hide(text));
-        await Promise.all(suspects.slice(0, MAX_OBJECTS).map((key) => this.#readOne(key, hide)));
+        const [ofRelease, texts] = await Promise.all([
+          redactionFor(this.#session, view.release),
+          givenTexts(this.#session.client, view.release),
+        ]);
+        const hide: Hide = (text) => ofRelease.applyToLog(this.#hide(text));
+        const given = texts && new Redaction(texts);
+        await Promise.all(suspects.slice(0, MAX_OBJECTS).map((key) => this.#readOne(key, hide, given)));
       } catch (error) {
         // The rollout has to go on, and its result names the cause too.
         if (!(error instanceof KubeError)) throw error;
@@ -127,17 +136,23 @@ export class Causes {
     }));
   }
 
-  async #readOne(key: ObjectKey, hideOwn: Hide): Promise<void> {
+  /** @param given hides the values of the command; undefined if they are not known */
+  async #readOne(key: ObjectKey, hideOwn: Hide, given: Redaction | undefined): Promise<void> {
     const pods = (await readPods(this.#session, key)) ?? [];
     const worst = 'unreadable' in pods ? undefined : failing(pods);
     if (worst?.severity !== 'failing' || worst.isOtherVersion === true) return;
     const ofPod = await redactionForPod(this.#session.client, { namespace: key.namespace, name: worst.pod });
     if (ofPod === undefined) return;
-    const hide: Hide = (text) => ofPod.apply(hideOwn(text));
+    // The kubelet writes the other messages, and the tag of an image is what explains them.
+    const hasCrashed = worst.exitCode !== undefined;
+    const hide: Hide = (text) => ofPod.applyToLog(hideOwn(hasCrashed ? (given?.apply(text) ?? '') : text));
     const text = [describe(key), podGroupText(worst), hide(worst.message).replaceAll('\n', ' ')]
       .filter(Boolean)
       .join(': ');
-    const log = worst.exitCode === undefined ? undefined : await readLog(this.#session, { key, pods }, hide);
+    const log =
+      hasCrashed && this.#readsLogs && given !== undefined
+        ? await readLog(this.#session, { key, pods }, hide)
+        : undefined;
     const before = this.#found.get(keyString(key));
     this.#found.set(keyString(key), {
       first: before !== undefined && causeIn(before.first) === causeIn(text) ? before.first : text,

@@ -9,7 +9,7 @@ import { previewRemoval } from '../../apply/preview/previewDeletions.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
-import { firstLine, warnTo } from '../cli/io.ts';
+import { warnTo } from '../cli/io.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { removeAbandoned } from '../local/lock.ts';
@@ -21,6 +21,8 @@ import { TargetUnreachable, withTarget, asTarget } from '../../client/session/ta
 import { readinessOf } from '../../client/state/readiness.ts';
 import { printable } from '../../client/text/text.ts';
 import { ChangeLines } from '../page/progress.ts';
+import { confirmLosses } from './consent.ts';
+import { lossesOf } from './losses.ts';
 import { Driver, type Run } from './drive.ts';
 import { refuseManaged } from './manager.ts';
 import { latestRecord } from '../../source/chart/helmRecords.ts';
@@ -53,9 +55,10 @@ export const deleteRelease = (call: Invocation): Promise<number> =>
     if (!flags.dryRun) await driver.requireController([session.namespace], [release]);
     const removal = await removalOf(call, session, release);
     io.stdout.write(textOf(listOf(release, removal).map(printable)));
-    if (flags.dryRun) return 0;
-    if (!flags.yes && io.stdout.isTTY) await confirm(call);
     const deleted = removal.going.flatMap(({ entries }) => entries.map(entryKey));
+    const losses = await lossesOf(deleted.map((key) => ({ key, action: 'prune', mayGo: true })));
+    await confirmLosses(call, losses, { isDeletion: true });
+    if (flags.dryRun) return 0;
     return await driver.run({ releases: [release], written: [], deleted, deletes: true }, async (run) => {
       const { client } = session;
       if (flags.local) run.start([release]);
@@ -144,12 +147,6 @@ function listOf({ metadata: { name, namespace = '' } }: Release, { going, stayin
     ]),
     ...(staying.length === 0 ? [] : ['These stay:', ...staying.map((line) => `    ${line}`)]),
   ];
-}
-
-async function confirm({ io }: Invocation): Promise<void> {
-  io.stdout.write('Delete? [y/N] ');
-  if (!/^y(?:es)?$/i.test((await firstLine(io.stdin)).trim()))
-    throw new CliProblem('nothing was deleted', { hints: ['answer y, or add --yes'] });
 }
 
 async function askController({ client }: Session, { metadata, status }: Release): Promise<void> {

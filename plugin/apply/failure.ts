@@ -1,8 +1,10 @@
 // Turns the status of a failed rollout into the parts of its report.
+import { HEALTH } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { count, firstLines } from '../../api/text.ts';
 import { readinessOf, releaseCondition } from '../../client/state/readiness.ts';
 import { cut, printable } from '../../client/text/text.ts';
+import { ON_DELETE } from '../../engine/health/workloads.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
@@ -33,6 +35,8 @@ export interface Advice {
 const MAX_CAUSES = 12;
 const MAX_LOG_LINE = 300;
 
+const NOT_REPLACED = `delete its pods during the rollout, or annotate the workload ${HEALTH}: ignore, so that the rollout does not wait for them`;
+
 /** With these, the Release has not judged the version. */
 const UNJUDGED = /^(?:Suspended|Pinned|Superseded)\b|^the Release was deleted/;
 
@@ -59,7 +63,7 @@ export function failureOf({ release, causes }: RolloutView, verdict: string, adv
     why: causeLines(release, verdict, causes),
     log: logLines(causes),
     now: isGone ? [] : [runningText(release, isJudged)],
-    next: advice.next(release) ?? nextStep(release, advice),
+    next: advice.next(release) ?? (verdict.includes(ON_DELETE) ? NOT_REPLACED : nextStep(release, advice)),
   };
 }
 
@@ -68,10 +72,16 @@ function causeLines(release: Release, verdict: string, causes: readonly Cause[])
     .split('\n')
     .map((line) => SAID_ELSEWHERE.reduce((rest, pattern) => rest.replace(pattern, ''), line))
     .filter((line) => line !== '')
-    .map((line) => withVersionNames(release, line));
+    .map((line) => withVersionNames(release, line))
+    // What a container has written on its way out may have values of the command, which only its own reading hides.
+    .map((line) => causes.find(({ text }) => isSameCrash(text, line))?.text ?? line);
   const told = new Set(said.map(causeIn));
   const more = causes.map(({ text }) => text).filter((text) => !told.has(causeIn(text)));
   return firstLines([...new Set([...said, ...more])], MAX_CAUSES);
+}
+
+function isSameCrash(one: string, other: string): boolean {
+  return causeIn(one)?.endsWith(' crash') === true && causeIn(one) === causeIn(other);
 }
 
 function logLines(causes: readonly Cause[]): string[] {

@@ -61,7 +61,7 @@ export async function followRollouts(
     isAsStored: run.controller !== undefined,
   };
   const since = io.now().getTime();
-  const rollouts = written.map((one) => new Rollout(one, run, since, new Causes(session, io, one.hide)));
+  const rollouts = written.map((one) => new Rollout(one, run, since, new Causes(session, call, one.hide)));
   const look = async (followed: Followed, now: number): Promise<RolloutView[]> => {
     const views = await Promise.all(rollouts.map((one) => one.look(followed, now)));
     if (run.isUnseen && now - since > PATIENCE_MS && views.every(({ state }) => state.phase === 'queued'))

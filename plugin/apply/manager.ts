@@ -1,11 +1,7 @@
-import type { ObjectKey } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { sourceText } from '../../source/read/kinds.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { readInventory } from '../../client/session/inventory.ts';
-import type { Session } from '../../client/session/session.ts';
-import { isRelease } from '../../engine/plan/deletion.ts';
 import { toolOf } from '../../engine/plan/takeover.ts';
 import { lostVerification } from '../../engine/source/fetches.ts';
 import type { Flags } from '../cli/flags.ts';
@@ -65,29 +61,6 @@ export function refuseManaged(release: Release, wanted: Pick<Release, 'spec'> = 
         'to take the Release from Git, so that it ignores new commits: add --force',
       ],
     });
-}
-
-/**
- * Files with only Releases become the source of another one if the command names that, too.
- * @param next the objects of its new render
- * @throws CliProblem if they would replace all that it has
- */
-export async function refuseNesting(
-  session: Session,
-  live: Release,
-  next: readonly ObjectKey[],
-): Promise<void> {
-  if (next.length === 0 || !next.every(isRelease)) return;
-  const applied = await readInventory(session, live);
-  if ('unreadable' in applied || applied.length === 0 || applied.some(isRelease)) return;
-  const { name, namespace = '' } = live.metadata;
-  throw new CliProblem(`Release ${name} in ${namespace} would lose all its objects, so nothing was changed`, {
-    why: [`its new source has only other Releases, such as ${next[0]?.name ?? ''}`],
-    hints: [
-      'to apply those by themselves, give no NAME or other files: kubectl convoy apply -f FILE',
-      `to let ${name} manage them instead of its objects: add --force`,
-    ],
-  });
 }
 
 /** @throws CliProblem if the Release is being deleted */

@@ -18,7 +18,8 @@ export function withMark(
   said: Omit<CommandMark, 'began' | 'generation'>,
 ): Release {
   const isSame = sameJson(release.spec, live?.spec);
-  if (isSame && said.deadline === commandOf(live)?.deadline) return release;
+  const { deadline, hookTimeout } = commandOf(live) ?? {};
+  if (isSame && said.deadline === deadline && said.hookTimeout === hookTimeout) return release;
   const mark: CommandMark = {
     began: BEGAN,
     generation: (live?.metadata.generation ?? 0) + Number(!isSame),

@@ -7,11 +7,12 @@ import { NAMESPACES } from '../../kube/resource.ts';
 import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
 import type { Invocation } from '../cli/command.ts';
 import { earlyTimeout, refuseUnwellDependency } from '../local/limits.ts';
-import { confirmPrunes } from './changes.ts';
 import { check, type Checked } from './check.ts';
+import { confirmLosses } from './consent.ts';
+import { type Loss, lossesOf } from './losses.ts';
 import { type Driver, inOrder } from './drive.ts';
 import type { Named } from './files.ts';
-import { mayTake, refuseChange, refuseEnding, refuseNesting } from './manager.ts';
+import { refuseChange, refuseEnding } from './manager.ts';
 import { typeInGit } from './remote.ts';
 import { type Wanted, wantedOf } from './wanted.ts';
 import { findChanges, findForeign, type ObjectChange } from '../../client/diff/changes.ts';
@@ -44,20 +45,18 @@ export async function prepare(
     driver.readAheadFor(releases),
   ]);
   const prepared: Prepared[] = [];
+  const losses: Loss[] = [];
   for (const { wanted, checked } of rendered) {
-    if (wanted.live !== undefined && !mayTake(flags))
-      await refuseNesting(driver.session, wanted.live, checked.written);
-    prepared.push({ wanted, checked, changes: await compare(call, { wanted, checked }) });
+    const changes = await compare(call, { wanted, checked });
+    prepared.push({ wanted, checked, changes });
+    losses.push(...(await lossesOf(changes ?? [], checked.upcoming)));
   }
   for (const { wanted, checked } of flags.local ? prepared : []) {
     await refuseUnwellDependency(driver, wanted.release, { company: releases, ...checked });
     for (const warning of earlyTimeout(wanted.release, flags.timeoutMs))
       io.stderr.write(`Warning: ${warning}\n`);
   }
-  await confirmPrunes(
-    call,
-    prepared.flatMap(({ changes = [] }) => changes),
-  );
+  await confirmLosses(call, losses);
   return { prepared, missing };
 }
 

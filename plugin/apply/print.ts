@@ -16,7 +16,10 @@ import { readNamed } from './files.ts';
 import { typeInGit } from './remote.ts';
 import { asIfUploaded } from './uploads.ts';
 import { type Wanted, wantedOf } from './wanted.ts';
-import { findForeign } from '../../client/diff/changes.ts';
+import { keyString } from '../../api/object.ts';
+import { confirmLosses } from './consent.ts';
+import { type Loss, lossesOf } from './losses.ts';
+import { changesIn, findForeign } from '../../client/diff/changes.ts';
 import { withTarget } from '../../client/session/target.ts';
 import { mayTakeAll, refuseTakeover } from './takeover.ts';
 
@@ -54,15 +57,18 @@ export async function printRelease(call: Invocation): Promise<number> {
   io.stdout.write(
     flags.output === 'json' ? await dataText(wanted.release, 'json') : await documents([wanted.release]),
   );
+  io.stderr.write('Nothing was applied: --output only prints the Release.\n');
   return 0;
 }
 
-/** `apply --dry-run`: prints what `release diff` would after the Releases are written. @returns 1 if a sync would fail, or may. @throws CliProblem if `apply` would refuse a takeover */
+/** `apply --dry-run`: prints what `release diff` would after the Releases are written. @returns 1 if a sync would fail, or may. @throws CliProblem if `apply` would refuse a takeover or a loss */
 export async function printDifference(
-  { io, paint, width, flags }: Invocation,
+  call: Invocation,
   home: Session,
   all: readonly Wanted[],
 ): Promise<number> {
+  const { io, paint, width, flags } = call;
+  const losses: Loss[] = [];
   let code = 0;
   for (const wanted of all) {
     const { release, live, uploads } = wanted;
@@ -84,9 +90,13 @@ export async function printDifference(
       const report = reportOf(preview);
       io.stdout.write(textOf(diffPage(report, { now: io.now(), width, paint })));
       if (isInDoubt(report)) code = 1;
-      if (release.spec.clusterRef === undefined && !mayTakeAll(wanted, flags))
-        await refuseTakeover(preview, await findForeign(preview), flags);
+      if (release.spec.clusterRef !== undefined) return;
+      const foreign = await findForeign(preview);
+      if (!mayTakeAll(wanted, flags)) await refuseTakeover(preview, foreign, flags);
+      const others = new Map(foreign.map(({ planned, live: found }) => [keyString(planned.key), found]));
+      losses.push(...(await lossesOf(changesIn(preview.previews, preview, { others }), preview)));
     });
   }
+  await confirmLosses(call, losses);
   return code;
 }

@@ -29,7 +29,7 @@ export function frameOf(view: RolloutView, page: Page): string[] {
   const subject = `Rollout of ${name} in ${namespace}`;
   const took = span(page.now.getTime() - since);
   if (state.phase === 'queued') return headline(page, subject, ` is waiting for the controller, ${took}`);
-  const waves = isTakenBack(release) ? [] : wavesOf(release, inventory, page.now);
+  const waves = isTakenBack(release) || isBeforeApply(release) ? [] : wavesOf(release, inventory, page.now);
   const table = waves.length === 0 ? [] : waveTable(waves, page);
   if (state.phase === 'done') return table;
   const left = (until: number): string => `in ${span(Math.max(until - page.now.getTime(), 0))}`;
@@ -48,7 +48,10 @@ export function frameOf(view: RolloutView, page: Page): string[] {
 export function linesOf(view: RolloutView, now: Date): [string, string][] {
   const { release, inventory, state, causes, since, advice } = view;
   if (state.phase === 'queued' || state.phase === 'failed') return [];
-  const waves = isTakenBack(release) || hasFailed(release) ? [] : wavesOf(release, inventory, now);
+  const waves =
+    isTakenBack(release) || hasFailed(release) || isBeforeApply(release)
+      ? []
+      : wavesOf(release, inventory, now);
   const isRunning = state.phase === 'running';
   const isSlow = now.getTime() - since >= QUIET_MS;
   const isHeld = readinessOf(release).reason.startsWith('WaitingFor');
@@ -63,6 +66,14 @@ export function linesOf(view: RolloutView, now: Date): [string, string][] {
     ['try', isRunning && isSlow ? advice : undefined],
   ];
   return lines.flatMap(([about, text]) => (text === undefined ? [] : [[about, text]]));
+}
+
+/** While a hook runs before the apply, the waves are those of the version before, and the deadline has not begun. */
+function isBeforeApply({ status }: Release): boolean {
+  const { hooks = [] } = status ?? {};
+  return hooks.some(
+    ({ phase, state }) => phase === 'preSync' && (state === 'Running' || state === 'Pending'),
+  );
 }
 
 function hasFailed(release: Release): boolean {
@@ -84,6 +95,7 @@ function courseText(release: Release, when: (until: number) => string): string |
   if (rollout === undefined) return undefined;
   const earlier = versionName(release, lastHealthy?.renderRef);
   if (isTakenBack(release)) return `going back to ${earlier}`;
+  if (isBeforeApply(release)) return undefined;
   const isAhead = rollout.message?.includes(ROLLBACK_AHEAD) === true;
   const until = isAhead ? deadlineOf(release, rollout) : rolloutDeadline(release)?.until;
   if (until === undefined) return undefined;

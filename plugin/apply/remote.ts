@@ -155,3 +155,12 @@ export async function typeInGit(
   if (own.some((one) => posix.basename(one) === 'Chart.yaml')) return 'helm';
   return own.some(isKustomizationFile) ? 'kustomize' : 'yaml';
 }
+
+/** A note if the version of an earlier command decides. helm would take the latest chart. */
+export function versionNotes(flags: Flags, { chart, git }: Source): string[] {
+  const version = chart?.version ?? chart?.semver ?? git?.tag ?? git?.semver ?? git?.commit ?? '*';
+  if (version === '*' || withVersionSplit(flags).version !== undefined) return [];
+  const other =
+    chart === undefined ? 'to follow a branch, add --branch' : "for the latest, add --version '*'";
+  return [`it keeps --version ${version} of an earlier command; ${other}`];
+}

@@ -14,7 +14,14 @@ import { refuseChange, refuseEnding } from './manager.ts';
 import { refuseOvertaken, withMark } from './mark.ts';
 import type { Prepared } from './prepare.ts';
 import { storeAndRequest, triesAgain } from './request.ts';
-import { lastingDeadline, protectionsOff, withAllowEmpty, withStability } from './settings.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import {
+  lastingDeadline,
+  lastingHookTimeout,
+  protectionsOff,
+  withAllowEmpty,
+  withStability,
+} from './settings.ts';
 import type { Wanted } from './wanted.ts';
 import { isSameSpec } from './write.ts';
 
@@ -23,6 +30,8 @@ export interface Applying extends Invocation {
   /** That of its local files. */
   commit: Promise<string | undefined> | undefined;
   isDeadlineOfTimeout: boolean;
+  /** Gets each Release that the command has written, as it was before. */
+  replaced: Release[];
 }
 
 /** @returns how the rollouts have ended */
@@ -70,6 +79,7 @@ async function write(
     retries,
     rerenders: flags.rerender && wanted.live !== undefined,
   };
+  if (wanted.live !== undefined) call.replaced.push(wanted.live);
   const written = await storeAndRequest(driver.session, { ...wanted, release }, known);
   const { metadata, spec } = written.release;
   const what =
@@ -89,7 +99,7 @@ async function write(
     stdout.write(textOf(noteLines(call, written.release, { wanted, checked })));
   for (const warning of checked.warnings) stderr.write(`Warning: ${printable(warning)}\n`);
   const { secrecy } = checked.upcoming ?? {};
-  return { ...written, announce, hide: secrecy && ((text) => secrecy.say(text)) };
+  return { ...written, announce, hide: secrecy && ((text) => secrecy.sayInLog(text)) };
 }
 
 async function marked(
@@ -107,6 +117,10 @@ async function marked(
     by: await driver.user(),
     input: parts.filter(Boolean).join(', ') || undefined,
     deadline: isDeadlineOfTimeout ? lastingDeadline(live) : undefined,
+    hookTimeout:
+      flags.hookMs !== undefined && contentTypeOf(release.spec) === 'helm'
+        ? lastingHookTimeout(live)
+        : undefined,
   });
 }
 

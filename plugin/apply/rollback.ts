@@ -1,18 +1,24 @@
 import { ROLLBACK_PIN } from '../../api/annotations.ts';
-import type { Release } from '../../api/release.ts';
+import { describe } from '../../api/object.ts';
+import type { Pin, Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import { findHeld, pinOf } from '../../client/act/release.ts';
-import { diffRelease } from '../../client/diff/diffRelease.ts';
+import { changesIn, type ObjectChange } from '../../client/diff/changes.ts';
+import { previewRelease, reportOf } from '../../client/diff/diffRelease.ts';
 import { releaseInput } from '../../client/diff/input.ts';
 import { isInDoubt } from '../../client/diff/report.ts';
 import type { Session } from '../../client/session/session.ts';
 import { isPinHeldUp } from '../../client/state/heldPin.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { parseReference, type Reference } from '../../client/history/stored.ts';
+import { type Named, parseReference, type Reference } from '../../client/history/stored.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { printProblem } from '../cli/problemLines.ts';
 import { doubt } from '../diff/diff.ts';
-import { diffPage } from '../diff/page.ts';
+import { withTarget } from '../../client/session/target.ts';
+import { printable } from '../../client/text/text.ts';
+import { changeLines } from './changes.ts';
+import { confirmLosses } from './consent.ts';
+import { lossesOf } from './losses.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import { Driver } from './drive.ts';
@@ -20,7 +26,7 @@ import { followRollouts } from './follow.ts';
 import type { RolloutView } from './progress.ts';
 import { reportRollouts } from './report.ts';
 import { refuseEnding } from './manager.ts';
-import { isRollbackPin } from './wanted.ts';
+import { isCancelled, isRollbackPin } from './wanted.ts';
 import { writeRelease } from './write.ts';
 import type { Invocation } from '../cli/command.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
@@ -29,7 +35,7 @@ import { withoutTimeout } from './settings.ts';
 import { refuseOtherNamespace } from './helmTarget.ts';
 import { HELD, historyCommand, type RollbackTarget, rollbackTargetOf } from './rollbackTarget.ts';
 
-/** `rollback NAME`: pins a Release to an earlier version, shows what changes, and waits. */
+/** `rollback NAME`: pins a Release to an earlier version, lists what changes, and waits. */
 export const rollback = async (call: Invocation): Promise<number> => {
   const { flags, io, name = '' } = call;
   const asked = flags.to === undefined ? undefined : parseReference(flags.to, '--to');
@@ -39,40 +45,24 @@ export const rollback = async (call: Invocation): Promise<number> => {
     const { session } = driver;
     refuseOtherNamespace(call, session);
     const read = await getRelease(session, name);
+    if (flags.dryRun) return await choose(call, session, { live: read, asked }).then(() => 0);
     await driver.requireController([session.namespace], [read]);
     const inventory = flags.local ? await readInventory(session, read) : [];
     const written = 'unreadable' in inventory ? [] : inventory.map(entryKey);
     return await driver.run({ releases: [read], written, deleted: [], advise }, async (run) => {
       const live = await getRelease(session, name);
-      refuseEnding(live);
-      refuseSuspended(live);
       refuseOvertaken(live, read);
-      const target: RollbackTarget = asked === undefined ? rollbackTargetOf(live) : { to: asked };
-      if ('stays' in target) {
-        io.stdout.write(staysText(live, target.stays));
-        return 0;
-      }
-      const named = await findHeld(session, live, target.to);
-      const to = String(named.number ?? named.renderRef);
-      io.stdout.write(`Release ${name} in ${session.namespace} goes back to version ${to}.\n\n`);
-      await showChanges(call, session, parseReference(to, '--to'));
-      io.stdout.write('\n');
+      const chosen = await choose(call, session, { live, asked, signal: run.signal });
+      if (chosen === undefined) return 0;
+      const { named, isContinued } = chosen;
       const pin = pinOf(named, {
-        reason: flags.reason ?? live.spec.pin?.reason ?? 'kubectl convoy rollback',
-        force: flags.force || (target.isContinued && live.spec.pin?.force),
+        reason:
+          flags.reason ??
+          (isCancelled(live) ? undefined : live.spec.pin?.reason) ??
+          'kubectl convoy rollback',
+        force: flags.force || (isContinued && live.spec.pin?.force),
       });
-      const mark = live.spec.pin === undefined || isRollbackPin(live) ? to : to + HELD;
-      const metadata = {
-        ...live.metadata,
-        annotations: { ...live.metadata.annotations, [ROLLBACK_PIN]: mark },
-      };
-      const release = await writeRelease(
-        session.client,
-        withMark({ ...live, metadata, spec: { ...withoutTimeout(live).spec, pin } }, live, {
-          by: await driver.user(),
-        }),
-        live,
-      );
+      const release = await writePin(driver, live, { pin, to: String(named.number ?? named.renderRef) });
       run.start([release]);
       ended = await followRollouts(call, session, run, [{ release, advise }]);
       return 0;
@@ -88,6 +78,45 @@ export const rollback = async (call: Invocation): Promise<number> => {
   if (result === 0) for (const { release } of ended) io.stdout.write(wayBack(release, call));
   return result;
 };
+
+/** Finds the version, lists what changes, and asks if that deletes storage. @returns undefined if there is nothing to do */
+async function choose(
+  call: Invocation,
+  session: Session,
+  { live, asked, signal }: { live: Release; asked: Reference | undefined; signal?: AbortSignal },
+): Promise<{ named: Named; isContinued: boolean } | undefined> {
+  const { io, flags } = call;
+  refuseEnding(live);
+  refuseSuspended(live);
+  const target: RollbackTarget = asked === undefined ? rollbackTargetOf(live) : { to: asked };
+  if ('stays' in target) {
+    io.stdout.write(staysText(live, target.stays));
+    return undefined;
+  }
+  const named = await findHeld(session, live, target.to);
+  const to = String(named.number ?? named.renderRef);
+  const goes = flags.dryRun ? 'would go' : 'goes';
+  io.stdout.write(`Release ${live.metadata.name} in ${session.namespace} ${goes} back to version ${to}.\n`);
+  const changes = await listChanges(call, session, parseReference(to, '--to'));
+  await confirmLosses(call, await lossesOf(changes), { ...(signal && { signal }) });
+  return { named, isContinued: target.isContinued === true };
+}
+
+/** Pins a Release so that a later `apply` can end that. @param to the number or the digest of the version */
+export async function writePin(
+  driver: Driver,
+  live: Release,
+  { pin, to }: { pin: Pin; to: string },
+): Promise<Release> {
+  const mark = live.spec.pin === undefined || isRollbackPin(live) ? to : to + HELD;
+  const metadata = { ...live.metadata, annotations: { ...live.metadata.annotations, [ROLLBACK_PIN]: mark } };
+  const release = { ...live, metadata, spec: { ...withoutTimeout(live).spec, pin } };
+  return await writeRelease(
+    driver.session.client,
+    withMark(release, live, { by: await driver.user() }),
+    live,
+  );
+}
 
 function refuseSuspended({ metadata: { name, namespace = '' }, spec }: Release): void {
   if (spec.suspend === true)
@@ -109,7 +138,7 @@ function forceAdvice(release: Release, { flags }: Invocation): string | undefine
 
 function staysText(release: Release, number: number): string {
   const { name, namespace = '' } = release.metadata;
-  return `Release ${name} in ${namespace} runs version ${number}, since the one after it has failed. Nothing was changed.
+  return `Release ${name} in ${namespace} runs version ${number}, since the one after it ${isCancelled(release) ? 'was cancelled' : 'has failed'}. Nothing was changed.
 To pin it, add --to ${number}. To choose an earlier one: ${historyCommand(release)}\n`;
 }
 
@@ -121,17 +150,28 @@ function wayBack(release: Release, { flags }: Invocation): string {
   kubectl convoy release unpin ${name} -n ${namespace}\n${then}`;
 }
 
-/** An error is only printed: going back is urgent. */
-async function showChanges(
-  { io, name = '', paint, width }: Invocation,
+/** It prints no fields, which may have values of `--values`. Without `--dry-run`, an error is only printed: going back is urgent. */
+async function listChanges(
+  { io, flags, name = '' }: Invocation,
   session: Session,
   to: Reference,
-): Promise<void> {
+): Promise<ObjectChange[]> {
+  let changes: ObjectChange[] = [];
   try {
-    const changes = await diffRelease(session, await releaseInput(session, name, to));
-    io.stdout.write(textOf(diffPage(changes, { now: io.now(), width, paint })));
-    if (isInDoubt(changes)) printProblem(doubt(changes), io);
+    const input = await releaseInput(session, name, to);
+    const preview = await withTarget(session, input.release, (target) =>
+      previewRelease({ session, target }, input, () => undefined),
+    );
+    changes = changesIn(preview.previews, preview);
+    const report = reportOf(preview);
+    const rejections = report.objects
+      .filter(({ action }) => action === 'refused')
+      .map(({ key, remarks }) => printable(`  ${describe(key)} would be rejected: ${remarks.join('; ')}`));
+    io.stdout.write(textOf([...changeLines(changes), ...rejections]));
+    if (isInDoubt(report)) throw doubt(report);
   } catch (error) {
+    if (flags.dryRun) throw error;
     printProblem(error, io);
   }
+  return changes;
 }

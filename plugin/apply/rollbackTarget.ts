@@ -10,7 +10,7 @@ import {
   versionsOf,
   wasHealthy,
 } from '../../engine/rollout/versions.ts';
-import { isRollbackPin } from './wanted.ts';
+import { isCancelled, isRollbackPin } from './wanted.ts';
 
 /** Ends the mark of a pin that replaces one of `release pin`, so that no `apply` ends it either. */
 export const HELD = ',held';
@@ -23,7 +23,8 @@ export type RollbackTarget = { stays: number } | { to: Reference; isContinued?: 
  * @throws CliProblem if the records do not name a version
  */
 export function rollbackTargetOf(release: Release): RollbackTarget {
-  const stays = goodVersionBehindFailure(release);
+  const isTakenBack = isCancelled(release) && readinessOf(release).status === 'True';
+  const stays = isTakenBack ? pinnedNumber(release) : goodVersionBehindFailure(release);
   if (stays !== undefined) {
     refuseUnhealthy(release, stays);
     return { stays };

@@ -56,13 +56,26 @@ export function lastingDeadline(live: Release | undefined): string {
   return commandOf(live)?.deadline ?? live?.spec.healthAssessment?.deadline ?? DEADLINE;
 }
 
+/** The same for `helm.hookTimeout`; empty if it has none. */
+export function lastingHookTimeout(live: Release | undefined): string {
+  return commandOf(live)?.hookTimeout ?? live?.spec.content?.helm?.hookTimeout ?? '';
+}
+
 export function withoutTimeout(live: Release): Release {
   const { healthAssessment: health } = live.spec;
-  if (health?.deadline === undefined) return live;
-  return {
-    ...live,
-    spec: { ...live.spec, healthAssessment: { ...health, deadline: lastingDeadline(live) } },
+  const { hookTimeout } = commandOf(live) ?? {};
+  const spec = hookTimeout === undefined ? live.spec : withHookTimeout(live.spec, hookTimeout);
+  if (health?.deadline === undefined) return { ...live, spec };
+  return { ...live, spec: { ...spec, healthAssessment: { ...health, deadline: lastingDeadline(live) } } };
+}
+
+function withHookTimeout(spec: ReleaseSpec, hookTimeout: string): ReleaseSpec {
+  const helm = {
+    ...omit(spec.content?.helm ?? {}, 'hookTimeout'),
+    ...(hookTimeout !== '' && { hookTimeout }),
   };
+  const content = { ...omit(spec.content ?? {}, 'helm'), ...(Object.keys(helm).length > 0 && { helm }) };
+  return { ...omit(spec, 'content'), ...(Object.keys(content).length > 0 && { content }) };
 }
 
 /** The protections that a Release has switched off, each with the flag that switches it on. */
@@ -74,18 +87,16 @@ export function protectionsOff({ metadata, spec }: Release): string[] {
   ].filter((text) => text !== false);
 }
 
-/** A longer deadline also holds for the hooks of a chart, or a migration would be stopped halfway. */
-export function withHookTime(spec: ReleaseSpec, { deadlineMs = 0 }: Pick<Flags, 'deadlineMs'>): ReleaseSpec {
-  const { helm } = spec.content ?? {};
-  if (
-    contentTypeOf(spec) !== 'helm' ||
-    deadlineMs <= (parseDuration(helm?.hookTimeout ?? DEFAULTS.hookTimeout) ?? 0)
-  )
-    return spec;
-  return {
-    ...spec,
-    content: { ...spec.content, helm: { ...helm, hookTimeout: formatDuration(deadlineMs) } },
-  };
+/** As in helm, `--timeout` is the time of each hook of a chart. A longer `--deadline` also holds for them, or a migration would be stopped halfway. */
+export function withHookTime(
+  spec: ReleaseSpec,
+  { deadlineMs = 0, hookMs }: Pick<Flags, 'deadlineMs' | 'hookMs'>,
+): ReleaseSpec {
+  const presentMs = parseDuration(spec.content?.helm?.hookTimeout ?? DEFAULTS.hookTimeout) ?? 0;
+  const wantedMs = hookMs ?? Math.max(deadlineMs, presentMs);
+  return contentTypeOf(spec) !== 'helm' || wantedMs === presentMs
+    ? spec
+    : withHookTimeout(spec, formatDuration(wantedMs));
 }
 
 /**

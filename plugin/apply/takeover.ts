@@ -1,5 +1,5 @@
 // The refusal of `apply` to take what is not its own (docs/guides/apply.md, "Objects that exist already").
-import { describe, groupOf, keyString, type ObjectKey } from '../../api/object.ts';
+import { describe, groupOf, isNamespace, keyString, type KubeObject } from '../../api/object.ts';
 import { isOwnedByAnother } from '../../api/ownership.ts';
 import { count, firstLines } from '../../api/text.ts';
 import { CliProblem } from '../../client/base/problem.ts';
@@ -51,6 +51,9 @@ export async function refuseTakeover(
       hints: [
         'to leave them alone: give your objects other names',
         'to overwrite them, and to delete them with this Release: add --take-ownership',
+        ...(taken.some(({ planned }) => isNamespace(planned.key))
+          ? ['if two folders have the same Namespace, remove it from one of them']
+          : []),
         ...(isOfRelease
           ? [
               'another Release also has to give its objects up: see docs/reference/deletion.md, "Moving objects to another Release"',
@@ -67,17 +70,27 @@ function ownerLine({ planned: { key }, live }: Foreign): string {
   return `${describe(key)} ${holder === undefined ? 'exists, and has no owner' : `belongs to ${holder}`}`;
 }
 
-/** helm does not check the objects of its deployed revision, even if somebody has replaced one by hand. A failed one may list objects that it never made. */
-async function recordedByHelm({ target, release }: Upcoming): Promise<ReadonlySet<string>> {
+/**
+ * The objects of the Helm release that a first version takes over, by key. helm does not check the objects of its deployed revision, even if
+ * somebody has replaced one by hand. A failed one may list objects that it never made.
+ */
+export async function recordedByHelm({
+  target,
+  release,
+}: Upcoming): Promise<ReadonlyMap<string, KubeObject>> {
   const { spec, status } = release;
-  if (contentTypeOf(spec, status) !== 'helm' || status?.lastSuccessful !== undefined) return new Set();
+  if (contentTypeOf(spec, status) !== 'helm' || status?.lastSuccessful !== undefined) return new Map();
   const own = helmReleaseOf(release);
   const record = await helmRecordOf(target, own);
   const { manifest = '' } = (record?.status === 'deployed' ? readRecord(record.data) : undefined) ?? {};
-  const keys = objectsIn([{ text: manifest }]).flatMap(({ apiVersion, kind, metadata }): ObjectKey[] => {
-    const key = { group: groupOf(apiVersion), kind, name: metadata.name };
-    // The manifest does not say whether a kind has namespaces.
-    return ['', metadata.namespace ?? own.namespace].map((namespace) => ({ ...key, namespace }));
-  });
-  return new Set(keys.map(keyString));
+  return new Map(
+    objectsIn([{ text: manifest }]).flatMap((object) => {
+      const { apiVersion, kind, metadata } = object;
+      const key = { group: groupOf(apiVersion), kind, name: metadata.name };
+      // The manifest does not say whether a kind has namespaces.
+      return ['', metadata.namespace ?? own.namespace].map(
+        (namespace) => [keyString({ ...key, namespace }), object] as const,
+      );
+    }),
+  );
 }

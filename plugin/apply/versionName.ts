@@ -17,7 +17,12 @@ export function versionName(release: Release, renderRef: string | undefined): st
     entry ?? [lastAttempted, ...unfinished].find((one) => one?.renderRef === renderRef) ?? {};
   const mark = isLatest ? commandOf(release) : undefined;
   const ofCommand = mark?.generation === release.metadata.generation ? mark?.input : undefined;
-  const input = (entry === undefined ? ofCommand : entry.command?.input) ?? revisionText(revision);
+  // The entry that a pin adds does not say what the command has applied.
+  const said =
+    entry === undefined
+      ? ofCommand
+      : [entry, ...entries].find(({ command }) => command?.input !== undefined)?.command?.input;
+  const input = said ?? revisionText(revision);
   const name =
     entry === undefined
       ? `${isLatest ? 'the new' : 'an earlier'} version`
@@ -28,12 +33,15 @@ export function versionName(release: Release, renderRef: string | undefined): st
 /** The chart version, tag or commit. A digest of content tells nobody anything. */
 function revisionText(revision: string): string {
   if (revision === BEFORE_TAKEOVER) return 'as before the takeover';
-  return shortDigest(
-    revision
-      .replace(/@?sha256:\w+$/, '')
-      .replace('@sha1:', ', commit ')
-      .replace('sha1:', 'commit '),
+  const [own = '', values = ''] = revision.split(', values ').map((part) =>
+    shortDigest(
+      part
+        .replace(/@?sha256:\w+$/, '')
+        .replace('@sha1:', ', commit ')
+        .replace('sha1:', 'commit '),
+    ),
   );
+  return [own, values && `values ${values}`].filter(Boolean).join(', ');
 }
 
 /** Replaces the digests of renders in a message by their names, and shortens all others. */

@@ -7,8 +7,9 @@ import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { omit, sameJson } from '../../engine/objects/value.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { usageProblem } from '../../client/base/problem.ts';
+import { missingIn, withRepositories } from './dependencies.ts';
 import { readContent } from './files.ts';
-import { remoteSource } from './remote.ts';
+import { remoteSource, versionNotes } from './remote.ts';
 import { withoutTimeout, withAllowEmpty, withHookTime, withRemoteLogin, withSettings } from './settings.ts';
 import { secretsOf, sourceOf, type Uploader, uploaderOf, uploadNames, withoutPart } from './uploads.ts';
 import { namesValues, valuesOfHelm, type ValuesWish, withRunningValues, withValues } from './values.ts';
@@ -89,7 +90,10 @@ export async function wantedOf(wish: Wish): Promise<Wanted> {
       isNew,
       isFromFile: written !== undefined,
       uploads: [...uploads, ...ofValues],
-      notes: contentTypeOf(spec) === 'helm' ? notes : [],
+      notes: [
+        ...(contentTypeOf(spec) === 'helm' ? notes : []),
+        ...(written === undefined ? versionNotes(flags, spec.source) : []),
+      ],
     },
     wish,
     uploader,
@@ -169,7 +173,9 @@ async function withFiles(
     source: sourceOf(uploads),
     content: { ...content, type, ...(path !== '.' && { path }) },
   };
-  return { spec: withRemoteLogin(spec, flags), uploads };
+  const isFetching = flags.dependencyUpdate && type === 'helm';
+  const missing = isFetching ? await missingIn(files, path) : [];
+  return { spec: withRepositories(withRemoteLogin(spec, flags), missing), uploads };
 }
 
 async function withRemote(
@@ -204,9 +210,18 @@ export function isRollbackPin(release: Release, suffix = ''): boolean {
   );
 }
 
-/** The user has gone back from one input, and now gives another. */
+/** The reason of the pin with which an interrupted `apply --atomic` goes back. */
+export const CANCELLED = 'apply --atomic was interrupted';
+
+export function isCancelled(release: Release): boolean {
+  return release.spec.pin?.reason === CANCELLED && isRollbackPin(release);
+}
+
+/** The user has gone back from one input, and now gives another. A job that was cancelled may run again as it is. */
 function endsPin({ release, live }: Wanted): boolean {
-  return live !== undefined && isRollbackPin(release) && !hasSameInput(release, live);
+  return (
+    live !== undefined && isRollbackPin(release) && (isCancelled(release) || !hasSameInput(release, live))
+  );
 }
 
 export function hasSameInput(one: Release, other: Release): boolean {
@@ -225,6 +240,11 @@ function unpinned(wanted: Wanted): Wanted {
   return {
     ...wanted,
     release,
-    notes: [...wanted.notes, 'the new input ends the pin of `kubectl convoy rollback`'],
+    notes: [
+      ...wanted.notes,
+      isCancelled(wanted.release)
+        ? 'this ends the pin of the interrupted command'
+        : 'the new input ends the pin of `kubectl convoy rollback`',
+    ],
   };
 }

@@ -159,6 +159,8 @@ export const FLAGS = {
   },
   'delete-hooks': toggle('Run the delete hooks when the Release is deleted'),
   atomic: toggle('As in helm: --wait, and take a version back that fails'),
+  'dependency-update': toggle('As in helm: fetch the dependencies that a chart in a folder lacks'),
+  'no-logs': toggle('Do not print the log of a container that has crashed'),
   'show-values': toggle('With show: print the values of the chart instead of the objects'),
   'allow-empty': toggle('This time, accept a source without objects; a prune then deletes all'),
   'take-ownership': toggle(
@@ -262,6 +264,8 @@ interface Converted {
   receivePushes: boolean | undefined;
   health: boolean | undefined;
   deadlineMs: number | undefined;
+  /** Set by `apply`, from its `--timeout`. */
+  hookMs?: number | undefined;
   stableMs: number | undefined;
   rollback: boolean | undefined;
   prune: boolean | undefined;

@@ -1,7 +1,7 @@
 import type { Interrupt, Io } from './io.ts';
 
 /** Why the signal of an interruptible run was aborted. */
-class Interrupted extends Error {
+export class Interrupted extends Error {
   override name = 'Interrupted';
   readonly exitCode: number;
 

@@ -12,7 +12,7 @@ export const APPLY_VERBS: readonly Verb[] = [
       ...['chart', 'version', 'git', 'path', 'branch', 'type', 'secret-ref', 'sops-secret', 'remote'],
       ...['health', 'deadline', 'stable-for', 'rollback', 'prune', 'create-namespace'],
       ...['compatibility', 'delete-hooks', 'allow-empty'],
-      ...['wait', 'atomic', 'rerender', 'yes'],
+      ...['wait', 'atomic', 'dependency-update', 'rerender', 'yes', 'no-logs'],
       ...['retry', 'take-ownership', 'force', 'timeout', 'dry-run', 'output'],
     ] as const,
     flagTexts: {
@@ -20,7 +20,7 @@ export const APPLY_VERBS: readonly Verb[] = [
       version: 'Version of the chart, or tag in Git; also a range such as 6.x',
       force: 'Also change a Release that Git, another Release or another tool manages',
       timeout:
-        'Give up after this time (default 10m, or twice the deadline); with --wait or --atomic, the deadline',
+        'Give up after this time (default 10m, or twice the deadline); also limits hooks; with --wait or --atomic, the deadline',
       wait: 'As in helm: check health, even if the Release has that switched off',
       yes: 'Do not ask before data is deleted',
       'dry-run': 'Show what would change, and change nothing',
@@ -45,8 +45,10 @@ export const APPLY_VERBS: readonly Verb[] = [
     path: ['rollback'],
     positional: '<NAME>',
     summary: 'Go back to the healthy version before the present one, and wait',
-    flags: ['namespace', 'to', 'reason', 'force', 'local', 'timeout'],
+    flags: ['namespace', 'to', 'reason', 'force', 'local', 'timeout', 'yes', 'dry-run', 'no-logs'],
     flagTexts: {
+      yes: 'Do not ask before data is deleted',
+      'dry-run': 'List what would change, and change nothing',
       force: 'Apply the version at once, without a dry run, hooks or gates',
       reason: 'Why, such as a ticket; shown in the status',
       timeout: 'Give up after this time (default 10m)',
