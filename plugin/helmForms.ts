@@ -79,7 +79,7 @@ export function rejectInstallWithOutput(flags: Readonly<Record<string, unknown>>
   throw new CliProblem('apply does not take --output beside --install', {
     why: ['unlike in helm, --output prints a Release and deploys nothing'],
     hints: [
-      `to deploy, remove --output. Then, for the result: kubectl convoy release status NAME -o ${output}`,
+      'to deploy, remove --output. Then, for the result: kubectl convoy release status NAME -o json',
       'to print a Release, remove --install',
     ],
     exitCode: 2,

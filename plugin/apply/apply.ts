@@ -53,7 +53,7 @@ const INTERRUPTED = [130, 143];
 /** A second attempt has written the same Releases again. */
 function toTakeBack({ flags, replaced }: Applying): Release[] {
   const first = new Map(replaced.toReversed().map((one) => [one.metadata.uid, one]));
-  return flags.atomic ? [...first.values()].filter(({ status }) => status?.lastHealthy !== undefined) : [];
+  return flags.atomic ? [...first.values()] : [];
 }
 
 async function applyWith(call: Applying, driver: Driver, readFiles: () => Promise<Named>): Promise<number> {

@@ -2,7 +2,7 @@
 import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import { readInventory } from '../../client/session/inventory.ts';
-import { pinnedNumber } from '../../engine/rollout/renders.ts';
+import { pinnedNumber, versionZeroOf } from '../../engine/rollout/renders.ts';
 import type { Invocation } from '../cli/command.ts';
 import { isTakenBack } from './causes.ts';
 import { Driver } from './drive.ts';
@@ -14,7 +14,7 @@ import { writePin } from './rollback.ts';
 import { CANCELLED } from './wanted.ts';
 import { versionName } from './versionName.ts';
 
-/** @param replaced the Releases as they were before the command. One without a healthy version stays as it is */
+/** @param replaced the Releases as they were before the command. After a takeover, the way back is version 0 */
 export async function goBackAfterSignal(given: Invocation, replaced: readonly Release[]): Promise<void> {
   // Without a handler, a second signal ends the process.
   const call = { ...given, io: { ...given.io, onInterrupt: () => () => undefined } };
@@ -37,13 +37,17 @@ export async function goBackAfterSignal(given: Invocation, replaced: readonly Re
       return 0;
     });
   });
+  if (ended.length === 0) return;
   reportRollouts(call, ended, { isLocal: call.flags.local, next: () => undefined, retries: true });
+  call.io.stderr.write(
+    'Interrupted: the new version was not rolled out. To try again, repeat the command.\n',
+  );
 }
 
 /** Pins the version that was healthy before the command. @returns undefined if there is nothing to wait for */
 async function takeBack({ io }: Invocation, driver: Driver, before: Release): Promise<Release | undefined> {
   const live = await driver.find(before.metadata);
-  const { renderRef } = before.status?.lastHealthy ?? {};
+  const renderRef = before.status?.lastHealthy?.renderRef ?? versionZeroOf(live?.status);
   if (live === undefined || renderRef === undefined || (live.spec.suspend ?? live.spec.pin) !== undefined)
     return undefined;
   refuseOvertaken(live, before);

@@ -59,7 +59,8 @@ function lostObjects(
       lines: [`its new source has only other Releases, such as ${next[0]?.key.name ?? ''}`],
       hints: ['to apply those by themselves, give no NAME or other files: kubectl convoy apply -f FILE'],
     };
-  if (from.length > 0 && to.length > 0 && !to.some((one) => from.includes(one)))
+  // Environments may share a namespace, such as that of their dashboards.
+  if (from.some((one) => !to.includes(one)) && to.some((one) => !from.includes(one)))
     return {
       ...loss,
       lines: [`they are in ${from.join(', ')}, and those of the new version in ${to.join(', ')}`],

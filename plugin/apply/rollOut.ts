@@ -30,7 +30,7 @@ export interface Applying extends Invocation {
   /** That of its local files. */
   commit: Promise<string | undefined> | undefined;
   isDeadlineOfTimeout: boolean;
-  /** Gets each Release that the command has written, as it was before. */
+  /** Gets each written Release that has a version to go back to, as it was before the command, or as it was created. */
   replaced: Release[];
 }
 
@@ -79,8 +79,12 @@ async function write(
     retries,
     rerenders: flags.rerender && wanted.live !== undefined,
   };
-  if (wanted.live !== undefined) call.replaced.push(wanted.live);
+  const canGoBack =
+    wanted.live?.status?.lastHealthy !== undefined ||
+    changes?.some(({ action }) => action === 'take over') === true;
+  if (canGoBack && wanted.live !== undefined) call.replaced.push(wanted.live);
   const written = await storeAndRequest(driver.session, { ...wanted, release }, known);
+  if (canGoBack && wanted.live === undefined) call.replaced.push(written.release);
   const { metadata, spec } = written.release;
   const what =
     wanted.live === undefined

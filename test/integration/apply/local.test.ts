@@ -395,3 +395,58 @@ test(
     expect(await names('ConfigMap')).toEqual([]);
   },
 );
+
+describe('What would be lost', () => {
+  test('A takeover that would remove a password is refused, also with --force, and its dry run shows the key', async () => {
+    await cluster.kubectl(
+      'create',
+      'secret',
+      'generic',
+      'db',
+      '--from-literal=password=only-copy',
+      '-n',
+      namespace(),
+    );
+    const folder = await folderWith({
+      'a.yaml': '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {user: shop}}',
+    });
+    expect(await ends(1, apply('-f', folder, '--dry-run'))).toMatch(/^- +password/m);
+    expect(await ends(1, apply('-f', folder, '--force'))).toContain('its key password would be removed');
+    await ends(0, apply('-f', folder, '--take-ownership'));
+  });
+
+  test('--timeout holds for hooks during one command, and rollback prints no value', LONG_ONLY, async () => {
+    const chart = await chartWith(configMapYaml('settings', { key: '{{ .Values.key }}' }));
+    const hookTimeout = () =>
+      cluster.kubectl('get', 'release', 'app', '-n', namespace(), '-o', 'jsonpath={..hookTimeout}');
+    await ends(0, apply('-f', chart, '--set', 'key=first-of-two', '--timeout', '20m'));
+    expect(await hookTimeout()).toBe('20m');
+    await ends(0, apply('-f', chart, '--set', 'key=second-of-two'));
+    expect(await hookTimeout()).toBe('');
+    for (const flags of [['--dry-run'], []]) {
+      const said = await ends(0, convoy(lineOf('rollback', ...flags)));
+      expect(said).toContain('change ConfigMap settings');
+      expect(said).not.toContain('-of-two');
+    }
+  });
+
+  test('A cancelled --atomic goes back, and the same command then runs again', LONG_ONLY, async () => {
+    await ends(0, apply('-f', await version(1)));
+    const line = lineOf('apply', '-f', await version(2, { delay: '15s' }), '--atomic');
+    const running = convoy.start(line);
+    await running.says('wave 0');
+    running.interrupt();
+    expect(await ends(130, running.ended)).toContain('It runs version 1');
+    expect(await ends(0, convoy(lineOf('rollback')))).toContain('Nothing was changed');
+    await ends(0, convoy(line));
+    expect(await objectsIn(cluster, namespace())).toHaveProperty('ConfigMap/only-2');
+  });
+
+  test('A cancelled takeover goes back to version 0', LONG_ONLY, async () => {
+    await cluster.kubectl('apply', '-n', namespace(), '-f', await version(1));
+    const running = convoy.start(lineOf('apply', '-f', await version(2, { delay: '15s' }), '--atomic'));
+    await running.says('wave 0');
+    running.interrupt();
+    expect(await ends(130, running.ended)).toMatch(/It runs version 0[^]*was not rolled out/);
+  });
+});

@@ -63,7 +63,9 @@ test('The prediction removes fields that only kubectl applied, but keeps default
     fieldsV1: { 'f:data': { 'f:a': {}, 'f:b': {}, 'f:c': {}, 'f:byDefault': {} } },
   });
   const theirs = by('other', { fieldsV1: { 'f:data': { 'f:c': {} } } });
-  const live = { ...object([kubectl, OWN, theirs], annotations), data };
+  const live = { ...object([kubectl, OWN, theirs], annotations), kind: 'Widget', data };
   expect(afterTakeOver(live)).toEqual({ ...live, data: { a: '1', c: '3', byDefault: '4' } });
-  expect(afterTakeOver({ ...live, ...object([kubectl, OWN, theirs]) })['data']).toEqual(data);
+  expect(afterTakeOver({ ...live, ...object([kubectl, OWN, theirs]), kind: 'Widget' })['data']).toEqual(data);
+  // The keys of a ConfigMap have no defaults.
+  expect(afterTakeOver({ ...live, kind: 'ConfigMap' })['data']).toEqual({ a: '1', c: '3' });
 });

@@ -67,3 +67,10 @@ test('A value is found after a template has changed its case', () => {
     'Invalid value: "(a value from a Secret) (a value from a Secret)"',
   );
 });
+
+test('A log hides a short value only as a whole word, and a long one in the form that Go gives it for a URL', () => {
+  const redaction = new Redaction(['postgres', 'p@ss/w0rd!x']);
+  expect(redaction.applyToLog('/usr/lib/postgresql as postgres with xp%40ss%2Fw0rd%21x')).toBe(
+    '/usr/lib/postgresql as (a value from a Secret) with x(a value from a Secret)',
+  );
+});

@@ -297,3 +297,11 @@ test('With --reuse-values, a map of --set-json leaves the other fields of an ear
     setJson: ['db.pool=2'],
   });
 });
+
+test('A note names the version that an earlier command has chosen', async () => {
+  const spec = { source: { chart: { url: 'https://charts.example', name: 'shop', version: '1.0.0' } } };
+  const notesOf = async (...args: string[]) =>
+    (await wanted(['--chart', 'https://charts.example/shop', ...args], spec)).notes;
+  expect(await notesOf()).toEqual([expect.stringContaining('--version 1.0.0')]);
+  expect(await notesOf('--version', '2.0.0')).toEqual([]);
+});
