@@ -1,21 +1,14 @@
 // `update-policy: Recreate` deletes an object, so it must not pass a grace or a confirmation (docs/reference/deletion.md, "The grace").
 import { keyOf, type KubeObject } from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
 import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
 import { CLAIM } from '../../engine/plan/successors.ts';
 import { needsConfirmation } from '../../engine/prune/confirmation.ts';
 import { graceMsOf } from '../../engine/prune/grace.ts';
-import type { KubeClient } from '../../kube/client.ts';
 import type { TargetCluster } from '../cluster/cluster.ts';
 import { Lineage } from '../live/lineage.ts';
+import type { Applier } from '../object/object.ts';
 import { withData } from './data.ts';
 import { Nearby } from './nearby.ts';
-
-/** A Release, and the cluster that it is on. */
-export interface Applier {
-  release: Release;
-  home: KubeClient;
-}
 
 /** @returns the setting that protects the data of a live object; undefined if none does */
 export async function guardOf(

@@ -29,7 +29,7 @@ interface Question {
 
 /** With `--dry-run`, it prints the losses instead of asking. @throws CliProblem unless the command may go on */
 export async function confirmLosses(
-  { io, flags }: Invocation,
+  { io, flags }: Pick<Invocation, 'io' | 'flags'>,
   losses: readonly Loss[],
   { isDeletion = false, signal }: Question = {},
 ): Promise<void> {

@@ -37,7 +37,6 @@ export async function givenTexts(
     if (error instanceof SourceError) return undefined;
     throw error;
   }
-  // A long number is kept as the text that it was written with.
   return leavesBelow(documents)
     .map(([, value]) => String(value))
     .filter((text) => text.length > FRAGMENT);

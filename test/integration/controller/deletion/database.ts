@@ -19,7 +19,7 @@ export function podOf({ hasClaim = true } = {}) {
 }
 
 /** Nothing binds its claim, so its pod stays pending. */
-export function workloadOf(kind = 'Deployment', more: object = {}, pod = podOf()) {
+export function workloadOf(kind = 'Deployment', more: object = {}, pod: object = podOf()) {
   const labels = { app: 'db' };
   const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod }, ...more };
   return { apiVersion: 'apps/v1', kind, metadata: { name: 'db' }, spec };

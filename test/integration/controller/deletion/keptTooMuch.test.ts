@@ -55,7 +55,11 @@ test('A removed Release whose StatefulSet has claims keeps running', async () =>
 
 test('Recreate refuses a claim that has the grace of its parent', async () => {
   const claim = (storageClassName: string) =>
-    named('data', { ...DATA, spec: { ...DATA.spec, storageClassName } }, { [UPDATE_POLICY]: 'Recreate' });
+    named(
+      'data',
+      { ...DATA, spec: { ...(DATA as { spec: object }).spec, storageClassName } },
+      { [UPDATE_POLICY]: 'Recreate' },
+    );
   await install('all', [childOf('db', [claim('slow')])], GRACE);
   await releases.ready('Applied', 'db');
   const before = await uids();

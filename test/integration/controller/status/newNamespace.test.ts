@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { EDITED_KEYS } from '../../../../api/annotations.ts';
 import type { KubeObject } from '../../../../api/object.ts';
+import type { ReleaseSpec } from '../../../../api/release.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
 import { orphan } from '../../../helm/losses.ts';
 import { createChart, hookJob, setRound } from '../../../sources/chart.ts';
@@ -81,11 +82,11 @@ test('Going back keeps a rotated password that Convoy has applied, and takes bac
 
 test('Lifecycle hooks are skipped at a takeover from another tool, but not over the objects of a lost Release', async () => {
   const job = { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'a' }] } } };
-  const spec = {
+  const spec: ReleaseSpec = {
     source: { inline: WEB },
     syncPolicy: { deletionPolicy: 'Orphan' },
     lifecycleHooks: { preSync: [{ name: 'migrate', job }] },
-  } as const;
+  };
   await cluster.api.must('POST', `/apis/apps/v1/namespaces/${releases.namespace}/deployments`, parse(WEB));
   await releases.create(spec);
   expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Skipped' }]);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Release } from '../../../../api/release.ts';
 import { overlapFor, overlapOf } from '../../../../engine/prune/overlap.ts';
 import { mayMake } from '../../../../engine/prune/passwords.ts';
 import { wishesOf } from '../../../../engine/prune/wishes.ts';
@@ -10,7 +11,7 @@ const objectOf = (apiVersion: string, kind: string, name: string, rest = {}) => 
   ...rest,
 });
 const releaseOf = (name: string, status = {}) =>
-  objectOf('core.convoy.kumodo.io/v1alpha1', 'Release', name, { status });
+  objectOf('core.convoy.kumodo.io/v1alpha1', 'Release', name, { status }) as Release;
 const mounting = (apiVersion: string, kind: string, name = 'next') =>
   objectOf(apiVersion, kind, name, {
     spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] } } },
@@ -67,9 +68,9 @@ test.each([
 
 test('A Release of another namespace learns no name', () => {
   const overlap = { removed: 'old', other: 'new', message: 'the removed Release old' };
-  expect(overlapFor({ metadata: { name: 'new', namespace: 'other' } }, old, overlap).message).not.toContain(
-    'old',
-  );
+  expect(
+    overlapFor({ ...old, metadata: { name: 'new', namespace: 'other' } }, old, overlap).message,
+  ).not.toContain('old');
 });
 
 test.each([

@@ -9,10 +9,11 @@ test('The texts of --values and --set with more than eight characters are known,
     { path: 'a.yaml', content: 'env: {KEY: made-up-key, LEVEL: info}' },
   ]);
   const client = {
-    get: (_: unknown, { name }) => Promise.resolve(uploads.find((one) => one.metadata.name === name)),
+    get: (_: unknown, { name }: { name: string }) =>
+      Promise.resolve(uploads.find((one) => one.metadata.name === name)),
   };
   const helm = { set: ['hook=https://chat.example/abc,replicas=2'], valuesSource: sourceOf(uploads) };
-  expect(await givenTexts(client, { metadata, spec: { content: { helm } } })).toEqual([
+  expect(await givenTexts(client as never, { metadata, spec: { content: { helm } } } as never)).toEqual([
     'https://chat.example/abc',
     'made-up-key',
   ]);

@@ -3,19 +3,19 @@ import { keyOf } from '../../../../api/object.ts';
 import { LAST_APPLIED } from '../../../../engine/drift/takeOver.ts';
 import { keysOfLastVersion, lostKeys } from '../../../../engine/plan/lostKeys.ts';
 import { confirmLosses } from '../../../../plugin/apply/consent.ts';
-import { lossesOf } from '../../../../plugin/apply/losses.ts';
+import { type Loss, lossesOf } from '../../../../plugin/apply/losses.ts';
 import { readFlags } from '../../../../plugin/cli/flags.ts';
-import { commandLine } from '../../../../plugin/commandLine.ts';
+import { commandLine, type ParsedCommand } from '../../../../plugin/commandLine.ts';
 import { bytes, memoryIo } from '../cli/io.ts';
 
-const API = {
+const API: Record<string, string> = {
   Deployment: 'apps/v1',
   Release: 'core.convoy.kumodo.io/v1alpha1',
   ClusterRole: 'rbac.authorization.k8s.io/v1',
 };
 /** @param text `Kind/name`, or `Kind/name/namespace` */
 function objectOf(text: string) {
-  const [kind = '', name, namespace = kind === 'ClusterRole' ? undefined : 'prod'] = text.split('/');
+  const [kind = '', name = '', namespace = kind === 'ClusterRole' ? '' : 'prod'] = text.split('/');
   const spec = kind === 'Deployment' && { spec: { template: { spec: { containers: [{ name: 'a' }] } } } };
   return { apiVersion: API[kind] ?? 'v1', kind, metadata: { name, namespace }, ...spec };
 }
@@ -46,9 +46,9 @@ test.each([
   const inventory = before.map((text) => ({ ...keyOf(objectOf(text)), uid: text }));
   const changes = inventory
     .filter(({ uid }) => !after.includes(uid))
-    .map((key) => ({ key, action: 'prune', mayGo: true }));
+    .map((key) => ({ key, action: 'prune' as const, mayGo: true }));
   const upcoming = { release: objectOf('Release/shop'), render: { objects: after.map(objectOf) }, inventory };
-  expect((await lossesOf(changes, upcoming)).map(({ kind }) => kind)).toEqual(kinds);
+  expect((await lossesOf(changes, upcoming as never)).map(({ kind }) => kind)).toEqual(kinds);
 });
 
 test.each([
@@ -76,11 +76,13 @@ test('The last version of a tool has set the keys of its manifest, and not those
     operation,
     fieldsV1: { 'f:data': { [`f:${manager}`]: {} } },
   });
+  const secret = objectOf('Secret/db');
   const metadata = {
+    name: 'db',
     annotations: { [LAST_APPLIED]: '{"stringData": {"applied": ""}}' },
     managedFields: [owning('helm', 'Update'), owning('kubectl', 'Apply'), owning('kubectl-create', 'Update')],
   };
-  expect([...keysOfLastVersion({ metadata }, { data: { recorded: '' } })]).toEqual([
+  expect([...keysOfLastVersion({ ...secret, metadata }, { ...secret, data: { recorded: '' } })]).toEqual([
     'applied',
     'recorded',
     'helm',
@@ -106,8 +108,10 @@ test.each([
     ...(place !== 'a pipe' && { terminal: 80, hasKeyboard: () => true }),
     ...{ env: place === 'CI' ? { CI: 'true' } : {}, stdin: bytes('n\n') },
   });
-  const flags = readFlags(commandLine(['apply', 'shop', ...args]).parsed);
-  const ended = await confirmLosses({ io, flags }, [{ kind, what: 'lost', lines: [], hints: [] }]).then(
+  const flags = readFlags((commandLine(['apply', 'shop', ...args]) as ParsedCommand).parsed);
+  const ended = await confirmLosses({ io, flags }, [
+    { kind: kind as Loss['kind'], what: 'lost', lines: [], hints: [] },
+  ]).then(
     () => 'goes on',
     () => (written.stdout.includes('[y/N]') ? 'asks' : 'refuses'),
   );

@@ -30,7 +30,9 @@ test.each([
   ['a copy in another repository', on('main'), root({ url: 'https://git.example/other.git' }), undefined],
   ['another branch without root.yaml', on('main'), undefined, 'staging'],
 ])('%s is refused', (_, clone, written, branch) => {
-  expect(() => refuseOtherBranch(clone, written, { url, branch })).toThrow('is not what the cluster follows');
+  expect(() => refuseOtherBranch(clone, written, { url, ...(branch && { branch }) })).toThrow(
+    'is not what the cluster follows',
+  );
 });
 
 test.each([['upgrade-convoy'], [undefined]])(
