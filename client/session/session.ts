@@ -218,6 +218,9 @@ export async function withSession<T>(
   return await withConnection(await connectionOf(options, env), { options, env }, use);
 }
 
+/** kubectl repeats a request ten times. A busy API server asks for up to 32 seconds, to which jitter is added. */
+const LIKE_KUBECTL = { attempts: 11, maxPauseMs: 60_000 };
+
 export async function withConnection<T>(
   config: ConnectionConfig,
   opened: Opened,
@@ -225,7 +228,7 @@ export async function withConnection<T>(
 ): Promise<T> {
   const { options } = opened;
   const { token } = options.overrides ?? {};
-  const transport = withRetry(await transportFor(config, options));
+  const transport = withRetry(await transportFor(config, options), LIKE_KUBECTL);
   try {
     return await use({
       transport,

@@ -17,13 +17,16 @@ export function signatureText({
 
 /** Of the fetched source. If another version runs, as after a rollback, and differs in this, of that one. */
 export function signatureOf(release: Release): string | undefined {
-  const { source, history = [] } = release.status ?? {};
+  const { source, lastAttempted, history = [] } = release.status ?? {};
   const fetched = source && signatureText(source);
   const [newest] = versionsOf(release);
   const running = history.find(({ renderRef }) => renderRef === newest?.renderRef);
   if (fetched === undefined || running === undefined) return fetched;
-  const isOther =
-    release.spec.pin !== undefined || newest?.outcome === 'Restored' || running.revision !== source?.revision;
+  // A revision that gives the same render gets no entry in the history.
+  const isFetched = [running, lastAttempted].some(
+    (one) => one?.renderRef === running.renderRef && one.revision === source?.revision,
+  );
+  const isOther = release.spec.pin !== undefined || newest?.outcome === 'Restored' || !isFetched;
   const own = signatureText(running) ?? 'not verified';
   return isOther && own !== fetched ? `the version that runs is ${own}` : fetched;
 }

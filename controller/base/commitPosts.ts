@@ -24,8 +24,9 @@ interface Line {
 
 type Listed = Record<string, unknown>;
 
-const PAGE = 100;
-const MAX_PAGES = 10;
+/** By default, Gitea sends no more. It reads the size from `limit`, and the others from `per_page`. */
+const PAGE = 50;
+const MAX_PAGES = 20;
 /** A status that has waited for this long is skipped if there is a later one (ms). */
 const STALE_MS = 10_000;
 
@@ -84,7 +85,7 @@ export class CommitPosts {
     for (let page = 1; page <= MAX_PAGES && all.length === (page - 1) * PAGE; page++) {
       const reading = this.#outbox.get(url, {
         ...post,
-        path: `${post.listed?.path ?? ''}?per_page=${PAGE}&page=${page}`,
+        path: `${post.listed?.path ?? ''}?per_page=${PAGE}&limit=${PAGE}&page=${page}`,
       });
       const answer = jsonIn((await reading.catch(unless((error) => error instanceof NotDelivered))) ?? '');
       for (const { context, name = context, status, state = status, pipeline_id } of [

@@ -1,12 +1,12 @@
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
-import { type ConvoyKind, FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
+import { type ConvoyKind, FIELD_MANAGER, GROUP, RESOURCES } from '../../api/group.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Condition } from '../../api/release.ts';
 import { conditionOf, timestamp, withCondition } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import { findLive } from '../../kube/find.ts';
-import { isConflict, isRetryable } from '../../kube/transport/errors.ts';
+import { isConflict, isRetryable, isUnserved } from '../../kube/transport/errors.ts';
 import type { Log } from '../../runtime/program/log.ts';
 import type { Metrics } from './metrics.ts';
 
@@ -81,7 +81,7 @@ export class UnexpectedErrors<T extends Reconciled> {
     if (isTolerated) return undefined;
 
     metrics.unexpectedErrors.inc({ kind: this.#kind });
-    const what = redact(String(error));
+    const what = missingCrdIn(error) ?? redact(String(error));
     const message = summary === undefined ? what : `${summary}\n${what}`;
     if (conditionOf(object.status?.conditions, 'Ready')?.message !== message)
       events.record({
@@ -121,6 +121,15 @@ export class UnexpectedErrors<T extends Reconciled> {
     const options = { fieldManager: FIELD_MANAGER, subresource: 'status', signal } as const;
     return await home.client.patch<T>(resource, { namespace, name }, { type: 'merge', patch }, options);
   }
+}
+
+/** A restore of namespaces brings only the CRDs of which they had objects. */
+function missingCrdIn(error: unknown): string | undefined {
+  if (!isUnserved(error)) return undefined;
+  const [, group, plural] = /\/apis\/([^/]+)\/[^/]+\/(?:namespaces\/[^/]+\/)?(\w+)/.exec(error.request) ?? [];
+  return group === GROUP
+    ? `the cluster lacks the CRD ${plural ?? ''}.${GROUP}, as after a restore – to install it: kubectl convoy upgrade`
+    : undefined;
 }
 
 function toleratedFor(error: unknown): number {

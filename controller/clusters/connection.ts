@@ -64,7 +64,7 @@ export class Connector {
   ): Promise<ProbeResult> {
     if (kubeconfig === undefined) {
       await link.disconnect();
-      return await probe({ transport: this.#home.transport, isAnonymous: false }, signal);
+      return await probe({ transport: this.#home.transport, isAnonymous: false, server: '' }, signal);
     }
     if ('reason' in kubeconfig) {
       await link.disconnect();
@@ -208,7 +208,7 @@ const TIMEOUT_MS = 10_000;
 
 /** Requests the version, which shows whether the API server answers and accepts the credentials. */
 async function probe(
-  { transport, isAnonymous }: Pick<Connection, 'transport' | 'isAnonymous'>,
+  { transport, isAnonymous, server }: Pick<Connection, 'transport' | 'isAnonymous' | 'server'>,
   signal: AbortSignal,
   secret = '',
 ): Promise<ProbeResult> {
@@ -225,19 +225,27 @@ async function probe(
     };
   } catch (error) {
     signal.throwIfAborted();
-    return notConnected(error, secret, isAnonymous);
+    return notConnected(error, secret, { isAnonymous, server });
   }
 }
 
-function notConnected(error: unknown, secret: string, isAnonymous: boolean): NotConnected {
+function notConnected(
+  error: unknown,
+  secret: string,
+  { isAnonymous, server }: Pick<Connection, 'isAnonymous' | 'server'>,
+): NotConnected {
   if (error instanceof ConnectionError && error.cause instanceof RefusedAddressError) {
     const { reason, message } = notAllowed(secret, error.cause);
     return { reason, message };
   }
   if (error instanceof ApiError && (error.status === 401 || error.status === 403)) {
+    const ofGke = URL.parse(server)?.hostname.endsWith('.gke.goog') === true;
+    const remedy = ofGke
+      ? 'the DNS endpoint of GKE accepts the token of a ServiceAccount only after `gcloud container clusters update --enable-k8s-tokens-via-dns`; if that is set, renew them in its Secret'
+      : 'renew them in its Secret';
     const message = isAnonymous
       ? `the kubeconfig has no token or client certificate (${error.serverMessage}) – add one in its Secret`
-      : `the API server rejects the credentials of the kubeconfig (${error.serverMessage}) – renew them in its Secret`;
+      : `the API server rejects the credentials of the kubeconfig (${error.serverMessage}) – ${remedy}`;
     return { reason: 'AccessDenied', message };
   }
   const why = error instanceof Error ? error.message : String(error);

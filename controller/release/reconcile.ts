@@ -69,7 +69,10 @@ export async function reconcile(
   const { rendered, tried } = await applySourceOrLast(run, request);
   const found = merged(tried, await whileUnapplied(rendered.run, rendered.current, tried));
   const warnings = warningsOf(run, rendered.current);
-  return await finish(run, read, { ...found, ...warnings, stop: found.stop ?? rendered.outage });
+  // A sync request would fail while the source is refused, so the status must not advise one.
+  const isInVain = rendered.isSuperseded === true && found.stop?.reason === 'WaitingForSync';
+  const end = isInVain ? rendered.outage : (found.stop ?? rendered.outage);
+  return await finish(run, read, { ...found, ...warnings, stop: end });
 }
 
 /** Follows the source. If that fails because the Release was removed, its last version stands in for as long as its grace lasts. */

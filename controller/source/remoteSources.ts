@@ -43,6 +43,8 @@ export interface Reader {
 export interface RemoteResult {
   content: RemoteContent;
   problem?: SourceError;
+  /** `verify` has refused a newer version. So this content must not begin to be applied. */
+  isSuperseded?: boolean;
 }
 
 /** A Release can read several sources, each under a name of its own: its key, a space, and the part. */
@@ -88,6 +90,8 @@ interface Known {
   running: Promise<void> | undefined;
   /** The error of the last fetch. */
   failure: { problem: SourceError; startedMs: number; endedMs: number } | undefined;
+  /** Since the last successful fetch, `verify` has refused a version. An outage does not lift that. */
+  isRefused?: boolean;
   /** Wakes a Release when the content becomes too old for it. */
   timer: NodeJS.Timeout | undefined;
   /** Whose turn its fetches take. */
@@ -163,7 +167,10 @@ export class RemoteSources {
     // Whoever requests a sync after a push must not be told that it was applied.
     const isUsable = !needsAnswer || failure === undefined;
     if (latest !== undefined && isUsable && this.#folders.has(latest.folder))
-      return { content: latest.content, ...(failure === undefined ? {} : { problem: failure.problem }) };
+      return {
+        content: latest.content,
+        ...(failure && { problem: failure.problem, isSuperseded: known.isRefused === true }),
+      };
     throw failure?.problem ?? new SourceError(`${remote.label} has no content`, { retryable: true });
   }
 
@@ -300,7 +307,9 @@ export class RemoteSources {
         (error: unknown) => {
           const problem = problemOf(error, known.remote);
           known.failure = { problem, startedMs, endedMs: performance.now() };
-          if (error instanceof Untrusted) this.#awaitSignature(known);
+          if (!(error instanceof Untrusted)) return;
+          known.isRefused = true;
+          this.#awaitSignature(known);
         },
       )
       .finally(() => (known.running = undefined));
@@ -311,6 +320,7 @@ export class RemoteSources {
     const before = known.latest;
     known.askedMs = startedMs;
     known.failure = undefined;
+    known.isRefused = false;
     known.latest = latest;
     this.#plan(known);
     // The last Release may have been deleted in the meantime.

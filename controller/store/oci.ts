@@ -95,12 +95,17 @@ export class OciStore implements RenderStore {
     await this.#registry.close();
   }
 
-  /** Deletes by digest, as the specification requires. Some registries then keep the tag, which is deleted separately. */
+  /** Deletes by digest, as the specification requires. Some registries then keep the tag, and Google's want it deleted first. */
   async #remove(tag: string): Promise<void> {
     try {
       const digest = await digestOfTag(this.#registry, tag);
       if (digest === undefined) return;
-      await deleteManifest(this.#registry, digest);
+      await deleteManifest(this.#registry, digest).catch(async (error: unknown) => {
+        if (!(error instanceof RegistryError && error.message.includes('GOOGLE_MANIFEST_DANGLING_TAG')))
+          throw error;
+        await deleteManifest(this.#registry, tag);
+        await deleteManifest(this.#registry, digest);
+      });
       if ((await digestOfTag(this.#registry, tag)) !== undefined) await deleteManifest(this.#registry, tag);
     } catch (error) {
       if (!refusesDeletion(error)) throw error;

@@ -18,10 +18,14 @@ const listOf = (names: Iterable<string>): string => firstLines([...new Set(names
 export function answerTo(set: Commanded, situation: Situation, action: FleetAction): Answer | undefined {
   const { verb, application } = action.spec;
   if (verb === 'SetVersion') return setVersion(set, situation, action);
+  const refused = set.refusal === undefined ? undefined : { refused: set.refusal };
+  if (verb === 'Approve' && refused !== undefined) return refused;
   if (verb !== 'Resume' && verb !== 'Expedite')
     return application === undefined ? undefined : { refused: WITH_APPLICATION };
   if (awaitsSources(set, situation, action)) return 'later';
-  return unknown(set, application) ?? (verb === 'Resume' ? resume : expedite)(set, situation, action);
+  return (
+    refused ?? unknown(set, application) ?? (verb === 'Resume' ? resume : expedite)(set, situation, action)
+  );
 }
 
 const WITH_APPLICATION = '--application works with resume, expedite and set-version --expedite';

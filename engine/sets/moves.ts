@@ -23,6 +23,8 @@ export interface Commanded {
   read: { for: string; hasAnswer: boolean } | undefined;
   /** The revision of the last expansion. */
   generated: string | undefined;
+  /** Why nothing new may begin: `verify` has refused a source. */
+  refusal?: string | undefined;
 }
 
 /** One line for each Release that `set-version` changes. */

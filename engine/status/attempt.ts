@@ -69,6 +69,15 @@ export function isRollingBack({ spec, status }: Release, renderRef: string): boo
   return attempt?.kind === 'Rollback' && spec.pin === undefined && rollout?.renderRef === renderRef;
 }
 
+/** Whether the status records that the render has passed its dry run, so that its hooks or its objects may be on the cluster. */
+export function hasBegun(release: Release, renderRef: string): boolean {
+  const { attempt, lastSuccessful, rollout } = release.status ?? {};
+  if (isUnpinned(release)) return lastSuccessful?.renderRef === renderRef;
+  if (attempt !== undefined && isFor(release, renderRef) && attempt.dryRunPassed === true) return true;
+  const hasEnded = rollout?.state === 'Failed' || rollout?.state === 'RolledBack';
+  return lastSuccessful?.renderRef === renderRef || (hasEnded && rollout.renderRef === renderRef);
+}
+
 function isFor(release: Release, renderRef: string): boolean {
   const { attempt } = release.status ?? {};
   return attempt?.kind === 'Rollback' ? isRollingBack(release, renderRef) : attempt?.renderRef === renderRef;

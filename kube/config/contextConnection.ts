@@ -5,6 +5,9 @@ import { isRecord, listOf, textOf } from '../transport/errors.ts';
 import { ConfigError, parseKubeconfig, type SelectedContext, selectContext } from './kubeconfig.ts';
 import { InvalidProxyError, parseProxy } from '../../runtime/web/proxy.ts';
 
+/** An extension of a cluster in a kubeconfig: its certificate authority adds to those of the system, and does not replace them. */
+export const SYSTEM_AUTHORITIES = 'convoy.kumodo.io/system-authorities';
+
 /** What a kubeconfig may do in this process. */
 export interface Trust {
   /** Run credential plugins. */
@@ -41,9 +44,13 @@ export async function contextConnection(selected: SelectedContext, trust: Trust)
   const tlsServerName = textOf(cluster['tls-server-name']);
   const proxyUrl = textOf(cluster['proxy-url']);
   const impersonate = impersonation(user);
+  const trustsSystem = listOf(cluster['extensions']).some(
+    (one) => isRecord(one) && one['name'] === SYSTEM_AUTHORITIES,
+  );
   const config: ConnectionConfig = {
     server: serverUrl(server),
     ...(caPem === undefined ? {} : { caPem }),
+    ...(trustsSystem && { trustsSystem }),
     ...(tlsServerName === '' ? {} : { serverName: tlsServerName }),
     ...(isTrue(cluster['insecure-skip-tls-verify']) ? { insecure: true } : {}),
     ...(proxyUrl === '' ? {} : { proxyUrl: checkedProxy(proxyUrl) }),

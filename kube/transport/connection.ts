@@ -23,6 +23,8 @@ export interface ConnectionConfig {
   server: string;
   /** Default: the certificate authorities of the system. */
   caPem?: string;
+  /** Those of the system count beside `caPem`. */
+  trustsSystem?: boolean;
   /** Name in the certificate of the server, if it differs from the host of `server`. */
   serverName?: string;
   /** Do not verify the certificate of the server. */

@@ -30,6 +30,8 @@ export function tlsOf(config: ConnectionConfig): TlsOptions {
   const own = certPem !== undefined && keyPem !== undefined && { cert: certPem, key: keyPem };
   if (insecure) return { ...common, ...own };
   if (caPem === undefined && own === false) return { ...common, secureContext: trustedContext() };
+  if (caPem !== undefined && config.trustsSystem === true)
+    return { ...common, ...own, ca: [caPem, ...trustedCertificates()] };
   return { ...common, ...own, ca: caPem ?? trustedCertificates() };
 }
 

@@ -180,9 +180,13 @@ async function fetchDependencies(
     const content = await named(
       `dependency ${name}`,
       fetchNamed(release, verifiedAsIn(entry, { chart }), fetcher, `dependency ${index}`),
-      known === undefined || known.version === range
-        ? ''
-        : `; that version was chosen earlier for ${range}. To choose again: kubectl convoy release sync ${release.metadata.name} --rerender`,
+      {
+        digestField: 'spec.content.remotes[].charts[].digest',
+        advice:
+          known === undefined || known.version === range
+            ? ''
+            : `; that version was chosen earlier for ${range}. To choose again: kubectl convoy release sync ${release.metadata.name} --rerender`,
+      },
     );
     // Tags have `_` for the `+` of a version.
     fetched.push({
@@ -195,13 +199,17 @@ async function fetchDependencies(
 }
 
 /** The advice of a kind of source is about `spec.source`. */
-async function named<Result>(what: string, fetching: Promise<Result>, advice = ''): Promise<Result> {
+async function named<Result>(
+  what: string,
+  fetching: Promise<Result>,
+  { advice = '', digestField = 'its digest' } = {},
+): Promise<Result> {
   try {
     return await fetching;
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     const message = error.message
-      .replace(/set spec\.source\.chart\.digest.*/, 'add it to the source')
+      .replace('spec.source.chart.digest', digestField)
       .replaceAll(/spec\.source\.\w+\./g, 'its ')
       .replaceAll(/spec\.source\.\w+/g, 'it');
     const whole = error.retryable ? message : message + advice;

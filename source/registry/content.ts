@@ -1,3 +1,4 @@
+import type { Answer } from '../../runtime/web/exchange.ts';
 import { RegistryError } from './errors.ts';
 import { type Registry } from './registry.ts';
 import { headerOf } from '../../runtime/web/exchange.ts';
@@ -181,6 +182,8 @@ export async function putBlob(registry: Registry, content: Uint8Array): Promise<
 
 /** Stops a registry whose pages never end. */
 const MAX_PAGES = 1_000;
+/** Google's registries describe all manifests in the list of tags, and send it as one page (bytes). */
+const MAX_TAG_LIST = 32 * 1024 * 1024;
 
 /**
  * Returns the tags that start with a prefix, sorted. Reads all pages, since some registries do not sort their tags.
@@ -196,37 +199,41 @@ export async function listTags(registry: Registry, prefix: string): Promise<stri
       throw new RegistryError(
         `registry ${registry.repository.host} has more than ${MAX_PAGES} pages of tags: name the tag, or delete old ones`,
       );
-    const answer = await registry.send({ method: 'GET', at }, asked.size === 1 ? [200, 400, 404] : [200]);
+    const request = { method: 'GET', at, maxBytes: MAX_TAG_LIST } as const;
+    const answer = await registry.send(request, asked.size === 1 ? [200, 400, 404] : [200]);
     if (answer.status === 400) {
       // The registry allows only smaller pages.
       at = registry.urlOf('tags/list');
       continue;
     }
-    const tags = answer.status === 404 ? [] : tagsIn(registry, answer.body);
+    const tags = answer.status === 404 ? [] : tagsIn(registry, answer);
     for (const tag of tags) if (tag.startsWith(prefix)) found.add(tag);
-    const links = String(answer.headers['link'] ?? '');
-    byTag &&= links === '';
-    at = nextPage(at, links, { tags, byTag });
+    byTag &&= (answer.headers['link'] ?? '') === '';
+    at = linkedPage(at, answer) ?? (byTag ? pageAfter(at, tags) : undefined);
   }
   return [...found].sort();
 }
 
-function nextPage(
-  at: URL,
-  links: string,
-  { tags, byTag }: { tags: readonly string[]; byTag: boolean },
-): URL | undefined {
-  const [, next] = /<([^>]*)>[^<]*\brel="?next/i.exec(links) ?? [];
+/** The next page of a list, by the header `Link`. */
+export function linkedPage(at: URL, { headers }: Answer): URL | undefined {
+  const [, next] = /<([^>]*)>[^<]*\brel="?next/i.exec(String(headers['link'] ?? '')) ?? [];
   const link = next === undefined ? null : URL.parse(next, at.href);
   // A registry behind a proxy may not know its own address.
-  if (link !== null) return new URL(link.pathname + link.search, at.origin);
-  // A registry that sends no links may have more after a full page.
+  return link === null ? undefined : new URL(link.pathname + link.search, at.origin);
+}
+
+/** A registry that sends no links may have more after a full page. */
+function pageAfter(at: URL, tags: readonly string[]): URL | undefined {
   const last = tags.at(-1);
-  if (last === undefined || tags.length !== PAGE || !byTag) return undefined;
+  if (last === undefined || tags.length !== PAGE) return undefined;
   return new URL(`?n=${PAGE}&last=${encodeURIComponent(last)}`, at);
 }
 
-function tagsIn({ repository }: Registry, body: Buffer): string[] {
+function tagsIn({ repository }: Registry, { body, isCut }: Answer): string[] {
+  if (isCut)
+    throw new RegistryError(
+      `registry ${repository.host} returned a list of tags of more than ${MAX_TAG_LIST >> 20} MiB: name the tag, or delete old versions`,
+    );
   const list = jsonObjectIn<{ tags: string[] | null }>(body.toString());
   if (list === undefined)
     throw new RegistryError(

@@ -41,7 +41,8 @@ const FULL_STATUS = 507;
  */
 export function remedyFor(status: number, text = '', { isWrite = false, isAnonymous = false } = {}): string {
   if (isAnonymous && (status === 401 || status === 403)) return NO_LOGIN;
-  if (status !== FULL_STATUS && FULL.test(text)) return remedyFor(FULL_STATUS);
+  // A limit on requests may be called a quota too.
+  if (status !== FULL_STATUS && status !== 429 && FULL.test(text)) return remedyFor(FULL_STATUS);
   if (status === 403 && isWrite) return 'grant these credentials the rights to pull, push and delete';
   return REMEDIES[status] ?? (status >= 500 ? 'Convoy retries automatically' : 'see the log of the registry');
 }

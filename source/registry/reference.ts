@@ -33,7 +33,13 @@ export function parseRepository(
   if (slash < 0 || !HOST.test(host) || name.length > 255) return { problem };
   if (!NAME.test(name)) return { problem: `${problem}, in lower case and without a tag` };
   const scheme = plainHttp || isLoopback(host) ? 'http' : 'https';
-  return { host, name, origin: `${scheme}://${DOCKER_HUB.test(host) ? 'registry-1.docker.io' : host}` };
+  if (!DOCKER_HUB.test(host)) return { host, name, origin: `${scheme}://${host}` };
+  // Official images, such as nginx, have no owner in their names.
+  return {
+    host,
+    name: name.includes('/') ? name : `library/${name}`,
+    origin: `${scheme}://registry-1.docker.io`,
+  };
 }
 
 /** True for `localhost` and loopback addresses, with or without a port. */

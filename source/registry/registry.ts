@@ -137,16 +137,28 @@ export class Registry {
       : ({ method: 'GET' } as const);
     return await follow(
       this.#agent,
-      { ...request, url, headers, signal: this.#limit(), maxBytes: MAX_ANSWER },
+      {
+        ...request,
+        url,
+        headers: { 'user-agent': this.#options.userAgent, ...headers },
+        signal: this.#limit(),
+        maxBytes: MAX_ANSWER,
+      },
       { origin: url.origin, authorization: authorization === undefined ? {} : { authorization } },
     );
   }
 
   async #authorized(request: Request, signal: AbortSignal): Promise<Answer> {
-    const answer = await this.#redirected(request, this.#authorizer.header, signal);
+    const { header } = this.#authorizer;
+    const { origin } = this.repository;
+    let answer = await this.#redirected(request, header, signal);
+    // ECR answers an expired password with 403 and no challenge. A request without a login gets a new challenge.
+    if (answer.status === 403 && 'authorization' in header && isServer(answer.url, origin)) {
+      const anonymous = await this.#redirected(request, {}, signal);
+      if (anonymous.status < 400 || headerOf(anonymous, 'www-authenticate') !== undefined) answer = anonymous;
+    }
     const challenge = headerOf(answer, 'www-authenticate');
-    const isOwn = isServer(answer.url, this.repository.origin);
-    if (answer.status !== 401 || challenge === undefined || !isOwn) return answer;
+    if (answer.status !== 401 || challenge === undefined || !isServer(answer.url, origin)) return answer;
     const scope = `repository:${this.repository.name}:${ACTIONS[request.method]}`;
     return await this.#redirected(request, await this.#authorizer.answer(challenge, scope), signal);
   }
@@ -185,9 +197,12 @@ export class Registry {
     const quoted = text === '' ? '' : ` (${text})`;
     const isWrite = request.method !== 'GET' && request.method !== 'HEAD';
     const pauseMs = retryAfterMs(answer.headers['retry-after']);
+    const isOfOther = status < 500 && status !== 429 && !isServer(answer.url, this.urlOf(request.at).origin);
     const remedy =
       pauseMs === undefined
-        ? remedyFor(status, text, { isWrite, isAnonymous: this.#authorizer.isAnonymous })
+        ? isOfOther
+          ? `that is the answer of ${answer.url.host}, to which the registry has redirected: check that your network and its policies permit that server`
+          : remedyFor(status, text, { isWrite, isAnonymous: this.#authorizer.isAnonymous })
         : `it asks to wait ${Math.ceil(pauseMs / 1000)}s; Convoy retries then`;
     return new RegistryError(`${this.#what(request)} failed with status ${status}${quoted} – ${remedy}`, {
       status,

@@ -20,8 +20,9 @@ type ChartSource = NonNullable<Release['spec']['source']['chart']>;
 /** What helm asks for. Some servers answer other requests with a description of the file. */
 const ARCHIVE_TYPES = 'application/gzip,application/octet-stream';
 
-const ifOtherDigest =
-  'if the index is outdated and you trust this file, set spec.source.chart.digest to its digest, with its exact version. For a dependency, the digest is in spec.content.remotes[].charts';
+const IF_NOT_LISTED =
+  'if the index is outdated and you trust this file, set spec.source.chart.digest to its digest, with its exact version';
+const IF_NOT_GIVEN = 'if you trust this file, correct spec.source.chart.digest';
 
 /** The results of searches, for as long as an index is the latest one. */
 const found = new WeakMap<RemoteContent, Map<string, IndexEntry>>();
@@ -60,6 +61,7 @@ function archiveRemote(
   own: SourceCredentials,
 ): Remote {
   const digest = chartDigest ?? listed;
+  const ifOtherDigest = chartDigest === undefined ? IF_NOT_LISTED : IF_NOT_GIVEN;
   const url = URL.parse(given, base.href);
   const [, repository, tag] = /^(oci:\/\/[^/]+\/[^:@]+):([^:/]+)$/.exec(given) ?? [];
   if (repository !== undefined && tag !== undefined)

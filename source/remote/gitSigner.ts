@@ -16,14 +16,19 @@ interface Fetch {
 
 /** @throws Untrusted */
 export async function findGitSigner(fetch: Fetch, trust: Trust): Promise<string> {
-  const { url, commit, git, signal } = fetch;
+  const { url, commit } = fetch;
   const { object = 'Commit' } = trust;
   const name = `commit ${commit.slice(0, 12)} of ${url}`;
-  const ofCommit =
-    object === 'Tag'
-      ? ''
-      : await firstSigner(name, [await verifyCommit(await git('cat-file', 'commit', commit), trust, signal)]);
+  const ofCommit = object === 'Tag' ? '' : await firstSigner(name, judgeCommit(fetch, trust));
   return object === 'Commit' ? ofCommit : await firstSigner(`the tag of ${name}`, judgeTags(fetch, trust));
+}
+
+async function* judgeCommit({ ref, commit, git, signal }: Fetch, trust: Trust): AsyncGenerator<Verdict> {
+  yield await verifyCommit(await git('cat-file', 'commit', commit), trust, signal);
+  if (trust.object === 'TagAndCommit' || !ref.startsWith('refs/tags/')) return;
+  // For a lightweight tag, this is the commit.
+  const tag = (await git('cat-file', '-p', 'FETCH_HEAD')).toString();
+  if (tag.startsWith('object ') && /^-----BEGIN \w+ SIGNATURE-----$/m.test(tag)) yield { flaw: 'onlyTag' };
 }
 
 /** If the source names no tag, any tag of the commit counts. A set pins its Releases to commits. */

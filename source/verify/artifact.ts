@@ -1,8 +1,16 @@
 // Finds the signatures of an artifact in its registry.
 import { jsonObjectIn } from '../../api/json.ts';
+import { valueAt } from '../../engine/objects/pointer.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { EXACT_VERSION } from '../../engine/source/place.ts';
-import { ContentCorrupt, type Descriptor, getBlob, INDEX_TYPE, MANIFEST_TYPE } from '../registry/content.ts';
+import {
+  ContentCorrupt,
+  type Descriptor,
+  getBlob,
+  INDEX_TYPE,
+  linkedPage,
+  MANIFEST_TYPE,
+} from '../registry/content.ts';
 import type { Registry } from '../registry/registry.ts';
 import { judgeBundle, judgeSimpleSigning } from './cosign.ts';
 import { verifyProvenance } from './openPgp.ts';
@@ -10,6 +18,9 @@ import { keysEndingIn, MAX_SIGNATURE, type Trust, type Verdict } from './trust.t
 
 /** Referrers of one artifact that are read, and layers of all its signatures. */
 const MAX_READ = 64;
+/** Pages of one list of referrers. */
+const MAX_PAGES = 50;
+const COSIGN_SIGN = 'https://sigstore.dev/cosign/sign/v1';
 const DIGEST = /^sha256:[\da-f]{64}$/;
 const PROVENANCE = 'application/vnd.cncf.helm.chart.provenance.v1.prov';
 
@@ -40,10 +51,12 @@ export async function* judgeArtifact(
   }
   const provenance = layers.find(({ mediaType }) => mediaType === PROVENANCE);
   // It covers one archive, so it says nothing about an artifact with more content.
-  if (provenance && archive && other === undefined && keysEndingIn(trust, '.asc').length > 0) {
+  if (provenance && archive && other === undefined) {
     const version = EXACT_VERSION.exec(artifact.tag.replace('_', '+'))?.[0];
     const chart = { name: registry.repository.name, version, digest: archive.digest };
-    yield await judgeBlob(registry, provenance, (blob) => verifyProvenance(blob, chart, trust, signal));
+    yield keysEndingIn(trust, '.asc').length === 0
+      ? { flaw: 'noKey' }
+      : await judgeBlob(registry, provenance, (blob) => verifyProvenance(blob, chart, trust, signal));
   }
   let read = 0;
   for await (const layer of signatureLayers(registry, digest)) {
@@ -69,7 +82,7 @@ async function* signatureLayers(registry: Registry, digest: string): AsyncGenera
   const tag = `manifests/${digest.replace(':', '-')}`;
   yield* await listedAt(registry, `${tag}.sig`, 'layers');
   for (const index of [`referrers/${digest}`, tag])
-    for (const referrer of (await listedAt(registry, index, 'manifests')).slice(0, MAX_READ))
+    for (const referrer of signaturesFirst(await listedAt(registry, index, 'manifests')).slice(0, MAX_READ))
       yield* await listedAt(registry, `manifests/${referrer.digest}`, 'layers');
 }
 
@@ -80,9 +93,28 @@ async function listedAt(
 ): Promise<Descriptor[]> {
   const accept = `${MANIFEST_TYPE}, ${INDEX_TYPE}, application/vnd.docker.distribution.manifest.v2+json`;
   const absent = at.startsWith('referrers/') ? [400, 401, 403, 404, 405, 406, 501] : [404];
-  const { status, body } = await registry.send({ method: 'GET', at, headers: { accept } }, [200, ...absent]);
-  const listed = status === 200 ? [jsonObjectIn(body.toString())?.[field]].flat() : [];
-  return listed.filter(isDescriptor).reverse();
+  const listed: Descriptor[] = [];
+  let page: URL | undefined = registry.urlOf(at);
+  for (let read = 0; page !== undefined && read < MAX_PAGES; read++) {
+    const answer = await registry.send({ method: 'GET', at: page, headers: { accept } }, [200, ...absent]);
+    if (answer.status !== 200) break;
+    for (const one of [jsonObjectIn(answer.body.toString())?.[field]].flat())
+      if (isDescriptor(one)) listed.push(one);
+    page = linkedPage(page, answer);
+  }
+  return listed.reverse();
+}
+
+/** Many SBOMs and reports must not keep a signature from being read. */
+function signaturesFirst(referrers: readonly Descriptor[]): Descriptor[] {
+  const rankOf = (referrer: Descriptor): number => {
+    const type = valueAt(referrer, '/artifactType');
+    const predicate = valueAt(referrer, '/annotations/dev.sigstore.bundle.predicateType') ?? COSIGN_SIGN;
+    return Number(
+      (typeof type === 'string' && !/sigstore|cosign|empty/.test(type)) || predicate !== COSIGN_SIGN,
+    );
+  };
+  return referrers.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 function isDescriptor(one: unknown): one is Descriptor {

@@ -29,6 +29,11 @@ const FLAWS = {
   oversized: [`its signature is larger than ${MAX_SIGNATURE >> 20} MiB`, 'sign it again'],
   unreadable: ['its signature cannot be read', 'sign it again'],
   unsupported: ['Convoy cannot verify the format of its signature', 'sign it in a supported format too'],
+  onlyTag: ['only its tag is signed', 'set verify.object to Tag, or sign the commit too'],
+  noKey: [
+    'its .prov file needs an OpenPGP key, and the Secret has none whose name ends with .asc',
+    'add the output of gpg --armor --export under such a name',
+  ],
   missing: ['it has no signature', 'sign it'],
 } as const;
 
@@ -51,6 +56,11 @@ export class Untrusted extends SourceError {
     const shown = details.size === 0 ? '' : ` (${firstLines([...details], 3).join('; ')})`;
     super(`${version} is refused: ${why}${shown}: ${remedy}`);
   }
+}
+
+/** Whether `verify` has caused the error. */
+export function isRefusal(error: unknown): boolean {
+  return error instanceof Untrusted || (error instanceof Error && isRefusal(error.cause));
 }
 
 /** One trusted signature is enough, so later ones are not even read. @throws Untrusted */

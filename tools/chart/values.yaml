@@ -22,7 +22,7 @@ controller:
   volumeMounts: []
   # The memory limit also sets the memory for renders (docs/operation/scaling.md).
   resources:
-    requests: { cpu: 50m, memory: 128Mi }
+    requests: { cpu: 50m, memory: 128Mi, ephemeral-storage: 2Gi }
     limits: { memory: 1Gi }
   podLabels: {}
   podAnnotations: {}
@@ -75,6 +75,7 @@ networkPolicy:
   # Who may connect, as in `from` of a NetworkPolicy. An empty list admits everybody.
   controllerFrom: []
   # It must admit your API servers. Otherwise nobody can write a Release.
+  # On GKE and AKS, their calls come from the pods konnectivity-agent in kube-system (docs/operation/install.md).
   webhookFrom: []
   dashboardFrom: []
   # Rules as in `egress` of a NetworkPolicy. An empty list allows all: Convoy needs DNS, its clusters and its sources.

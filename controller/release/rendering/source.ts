@@ -12,6 +12,8 @@ export interface ReadSource {
   content: WholeSource;
   /** Why a newer revision cannot be fetched. */
   problem: SourceError | undefined;
+  /** `verify` has refused a newer revision. */
+  isSuperseded: boolean;
 }
 
 /** Reads the sources; changes after this call reconcile the Release again. @throws SourceError, Halt */
@@ -28,19 +30,21 @@ export async function readSource(
   const reader = { release: key, namespace, maxAgeMs: intervalMs(release), request: request?.id };
   const parts = new Set<string>();
   let problem: SourceError | undefined;
+  let refusal: SourceError | undefined;
   const fetcher: Fetcher = {
     ...stepsFor(run, release),
     download: async (remote, part, lacks) => {
       parts.add(part);
       const read = await remoteSources.read(remote, { ...reader, part, lacks }, signal);
       problem ??= read.problem;
+      if (read.isSuperseded === true) refusal ??= read.problem;
       return read.content;
     },
   };
   const recorded = request?.rerender === true ? [] : (release.status?.chart?.dependencies ?? []);
   const content = await fetchWhole(release, fetcher, { recorded, onOwn });
   remoteSources.forget(key, parts);
-  return { content, problem };
+  return { content, problem: refusal ?? problem, isSuperseded: refusal !== undefined };
 }
 
 export function stepsFor({ services, signal }: ReleaseRun, release: Release): Omit<Fetcher, 'download'> {

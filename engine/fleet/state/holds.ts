@@ -11,6 +11,7 @@ import { isGuardedBy, wantedWaveOf } from '../members/waves.ts';
 /** What keeps the members of a wave from being scheduled. */
 export function holdOf(situation: Situation, rollout: FleetRollout, wave: number): Hold | undefined {
   return (
+    (situation.ofSet?.isRefused === true ? closedWindow(situation, rollout) : undefined) ??
     requirementOf(situation, rollout) ??
     approvalOf(situation, rollout, wave) ??
     closedWindow(situation, rollout)

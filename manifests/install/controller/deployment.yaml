@@ -67,7 +67,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
-            requests: { cpu: 50m, memory: 128Mi }
+            requests: { cpu: 50m, memory: 128Mi, ephemeral-storage: 2Gi }
             limits: { memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false

@@ -13,6 +13,6 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: { name: convoy-controller, namespace: convoy-system }
 spec:
-  minAvailable: 1
+  maxUnavailable: 1
   selector:
     matchLabels: { app.kubernetes.io/name: convoy-controller }

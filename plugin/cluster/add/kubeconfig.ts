@@ -1,3 +1,4 @@
+import { SYSTEM_AUTHORITIES } from '../../../kube/config/contextConnection.ts';
 import type { ConnectionConfig } from '../../../kube/transport/connection.ts';
 import { usageProblem } from '../../../client/base/problem.ts';
 
@@ -30,7 +31,9 @@ export function requireHttps(server: string, what: string): void {
 /** A kubeconfig that the controller accepts: without files, plugins and proxies, and without the credentials of the user. */
 export function kubeconfigText(context: Context, address: Address, issued: Issued): string {
   const authorities = authoritiesOf(context, address, issued);
+  const keepsSystem = authorities.length > 0 && context.caPem === undefined && !isUnverified(context);
   const cluster = {
+    extensions: keepsSystem ? [{ name: SYSTEM_AUTHORITIES, extension: {} }] : undefined,
     server: address.server ?? context.server,
     'tls-server-name':
       address.tlsServerName ?? (address.server === undefined ? context.serverName : undefined),
@@ -48,11 +51,13 @@ export function kubeconfigText(context: Context, address: Address, issued: Issue
 }
 
 /** @returns no certificate if those of the system are to be used */
-function authoritiesOf({ server, caPem, insecure }: Context, address: Address, issued: Issued): string[] {
-  const isUnverified = insecure === true || server.startsWith('http:');
-  if (caPem === undefined && !isUnverified) return [];
+function authoritiesOf(context: Context, address: Address, issued: Issued): string[] {
   // Another address may lead past a load balancer, to the certificate that the cluster has issued itself.
-  const own = isUnverified || address.server !== undefined ? issued.caPem : '';
+  const own = isUnverified(context) || address.server !== undefined ? issued.caPem : '';
   // The file of a certificate authority may also contain its key.
-  return [...new Set(`${caPem ?? ''}\n${own}`.match(CERTIFICATE))];
+  return [...new Set(`${context.caPem ?? ''}\n${own}`.match(CERTIFICATE))];
+}
+
+function isUnverified({ server, insecure }: Context): boolean {
+  return insecure === true || server.startsWith('http:');
 }

@@ -156,10 +156,9 @@ test('Passwords of values files and literals are hidden in what would change, an
   await ends(0, run('apply', 'app', ...(await flags(2))));
   const back = await ends(0, run('rollback', 'app'));
   expect(preview).not.toContain(btoa('hunter-').slice(0, 8));
-  for (const text of [preview, back]) {
-    expect(text).not.toMatch(/hunter/);
-    expect(text).toMatch(/tag: v[12]/);
-  }
+  expect(preview + back).not.toMatch(/hunter/);
+  expect(preview).toMatch(/tag: v[12]/);
+  expect(back).toContain('change ConfigMap web');
 });
 
 test('A chart takes the object of another Helm release only with --force', async () => {

@@ -47,11 +47,11 @@ describe('With a controller', LONG_ONLY, () => {
     const metadata = '{name: kept, annotations: {convoy.kumodo.io/prune: disabled}}';
     const next = await folderWith({ 'a.yaml': `apiVersion: v1\nkind: ConfigMap\nmetadata: ${metadata}\n` });
     const before = await objects();
-    expect(await ends(0, run('apply', '-f', next, '--dry-run'))).toMatch(
+    expect(await ends(0, run('apply', '-f', next, '--dry-run', '--allow-empty'))).toMatch(
       /kept.*would be created[^]*would be deleted|would be deleted[^]*would be created/,
     );
     expect(Object.keys(await objects())).toEqual(Object.keys(before));
-    await ends(0, run('apply', '-f', next));
+    await ends(0, run('apply', '-f', next, '--allow-empty'));
     expect((await releases.get()).spec).toMatchObject({
       interval: '7m',
       healthAssessment: { deadline: '9m' },

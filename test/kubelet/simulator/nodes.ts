@@ -29,7 +29,7 @@ const LEASES: ApiResource = {
 
 const LEASE_SECONDS = 40;
 const RENEW_MS = 10_000;
-const ROOM = { cpu: '1k', memory: '1Ti', pods: '1M' };
+const ROOM = { cpu: '1k', memory: '1Ti', pods: '1M', 'ephemeral-storage': '4Ti' };
 
 const CONDITIONS = [
   ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status'],

@@ -16,7 +16,7 @@ async function hostWith(listener: RequestListener): Promise<string> {
 }
 
 /** Like a controller that has just started. */
-function controllerFor(url: string, format: 'GitHub' | 'GitLab') {
+function controllerFor(url: string, format: 'GitHub' | 'GitLab', mayBeKnown = format === 'GitLab') {
   const outbox = new Outbox(new AllowedNetworks({ local: true }));
   onTestFinished(() => outbox.stop());
   const posts = new CommitPosts(outbox);
@@ -24,7 +24,7 @@ function controllerFor(url: string, format: 'GitHub' | 'GitLab') {
     posts.post(
       url,
       FORMATS[format].commit({ commit, state, description: '' }, { context: 'convoy', token }),
-      { key: commit, state, mayBeKnown: format === 'GitLab' },
+      { key: commit, state, mayBeKnown },
     );
 }
 
@@ -75,3 +75,17 @@ test.each([
     expect(count).toBe(sent);
   },
 );
+
+test('Gitea lists 30 statuses without a limit, and 50 at most, and one on a later page is not repeated', async () => {
+  const others = Array.from({ length: 70 }, (_, at) => ({ context: `other-${at}`, status: 'success' }));
+  const all = [...others, { context: 'convoy', status: 'failure' }];
+  let posted = 0;
+  const url = await hostWith((request, response) => {
+    posted += Number(request.method === 'POST');
+    const query = new URLSearchParams(request.url?.split('?')[1]);
+    const [size, page] = [Math.min(Number(query.get('limit') ?? 30), 50), Number(query.get('page'))];
+    response.end(JSON.stringify({ statuses: all.slice((page - 1) * size, page * size) }));
+  });
+  await controllerFor(url, 'GitHub', true)('Failed');
+  expect(posted).toBe(0);
+});

@@ -10,6 +10,7 @@ import { tarGzOf } from '../../../support/archive.ts';
 import { CANARY } from '../../../support/canary.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
+import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { NAME, useReleases } from '../fixture.ts';
 import { API_VERSION } from '../../../../api/group.ts';
@@ -21,6 +22,11 @@ const registry = useRegistry();
 const verify = { secretRef: { name: 'signers' } };
 const SET = { apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'sites' } };
 const setsPath = () => `/apis/${API_VERSION}/namespaces/${releases.namespace}/releasesets`;
+const saidBySet = () =>
+  releases.cluster.kubectl(
+    ...['get', 'releaseset', 'sites', '-n', releases.namespace, '-o'],
+    'jsonpath={.status.conditions[0].status} {.status.conditions[0].message}',
+  );
 const web = (version: string) =>
   JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'web' }, data: { version } });
 const running = async () => (await releases.find('configmaps/web'))?.['data'];
@@ -161,34 +167,77 @@ test('The policy of the guide rejects a source without verify, but not the suspe
     source: signed,
     content: { type: 'helm', helm: { valuesSource, valuesFiles: [{ path: 'a.yaml' }] } },
   });
-  const create = async (generator: object, spec: object) => {
-    const template = { metadata: { name: 'a' }, spec };
-    const set = { ...SET, spec: { generators: [{ as: 'one', ...generator }], template } };
-    return JSON.stringify((await cluster.api.request('POST', `${setsPath()}?dryRun=All`, set)).body);
-  };
-  const refusal = 'need verify, a commit or a digest';
-  for (const [source, isRefused] of [
-    [{ git }, true],
-    [signed, false],
-    [fixed, false],
-  ] as const) {
-    const answers = [
-      await patch(withValues(source)),
-      await create({ files: { source, include: ['a'] } }, { source: signed }),
-      await create({ folders: { source, include: ['a'] } }, { source: signed }),
-      await create({ list: [{ name: 'a' }] }, withValues(source)),
-    ];
-    for (const answer of answers) expect(answer).toMatch(isRefused ? refusal : /patched|"uid"/);
-  }
-  const optional = { git: { ...git, commit: '<< null >>' } };
-  expect(await create({ files: { source: optional, include: ['a'] } }, { source: signed })).toContain(
-    refusal,
-  );
-  expect(await create({ list: [{ name: 'a' }] }, withValues(optional))).toContain(refusal);
-  expect(await create({ image: { repository: 'a.example/b', semver: '*' } }, { source: signed })).toContain(
-    refusal,
-  );
+  expect(await patch(withValues({ git }))).toContain('needs verify, a commit or a digest');
+  for (const source of [signed, fixed]) expect(await patch(withValues(source))).toContain('patched');
+
+  const generators = [{ as: 'one', files: { source: { git }, include: ['web.json'] } }];
+  const template = { metadata: { name: 'other' }, spec: { source: signed } };
+  await cluster.api.must('POST', setsPath(), { ...SET, spec: { generators, template } });
+  await expect.poll(saidBySet).toContain('Not verified: spec.generators[0].files.source of its set');
 });
+
+test('While the newest commit is refused, a resume begins no earlier one, and a begun one is finished', async () => {
+  const named = (version: string) => web(version).replace('"web"', '"${name}"');
+  const gated = (delay: string) => sourceOf(deploymentIn({ wave: -1 }, '${name}', { delay }));
+  const { repository, commit, git } = await signing({ 'web.json': named('1'), 'gate.yaml': gated('0s') });
+  const specOf = (name: string) => ({
+    source: { git: { ...git, verify } },
+    content: { variables: { name } },
+    healthAssessment: {},
+    syncPolicy: { defaultStrategy: 'waitForHealthy' as const },
+  });
+  await releases.create(specOf('web'));
+  await releases.create(specOf('staging'), { name: 'staging' });
+  await releases.ready('Applied');
+  await releases.suspend();
+  const sync = () => convoy(['release', 'sync', 'staging', '-n', releases.namespace]);
+  await commit({ 'web.json': named('harmful'), 'gate.yaml': gated('4s') });
+  await sync();
+  await releases.ready('WaitingForWaveHealth', 'staging');
+  await repository.commit({ 'web.json': named('1') });
+  await sync();
+  await releases.ready('SourceFailed', 'staging');
+  await expect.poll(() => releases.dataOf('staging')).toEqual({ version: 'harmful' });
+  await releases.patch({ spec: { suspend: false } });
+  await refusedWith('it has no signature');
+  expect([await running(), (await releases.get()).status?.attempt]).toEqual([{ version: '1' }, undefined]);
+});
+
+test(
+  'The Fleet of a set takes no approval while its source is refused, and goes on afterwards',
+  LONG_ONLY,
+  async () => {
+    const named = (version: string) => web(version).replace('"web"', '"${name}"');
+    const { repository, commit, git } = await signing({ 'web.json': named('1') });
+    const name = '<< env.name >>';
+    const template = {
+      metadata: { name, labels: { 'convoy.kumodo.io/account': name } },
+      spec: { source: { git: { ...git, verify } }, content: { variables: { name } }, healthAssessment: {} },
+    };
+    const fleet = {
+      ownAccounts: ['staging'],
+      canary: { soak: '1s' },
+      waves: [{ soak: '1s', approval: 'Required' }],
+    };
+    const generators = [{ as: 'env', list: [{ name: 'staging' }, { name: 'web' }] }];
+    const spec = { interval: '5s', application: '"shop"', generators, template, fleet };
+    await releases.cluster.api.must('POST', setsPath(), { ...SET, spec });
+    const ofFleet = (...args: string[]) => convoy(['fleet', ...args, 'sites', '-n', releases.namespace]);
+    const why = async () => (await ofFleet('why')).stdout.replaceAll(/\s+/g, ' ');
+    const approve = () => ofFleet('approve', '--reason=test');
+    await expect.poll(saidBySet).toMatch(/^True/);
+    await commit({ 'web.json': named('2') });
+    await expect.poll(why).toContain('fleet approve');
+    await repository.commit({ 'README.md': 'unsigned' });
+    await expect.poll(why).toContain('it has no signature');
+    expect((await approve()).stderr).toContain('refused');
+    expect(await running()).toEqual({ version: '1' });
+    await commit({ 'README.md': 'signed' });
+    await expect.poll(why).toContain('fleet approve');
+    await approve();
+    await expect.poll(running).toEqual({ version: '2' });
+  },
+);
 
 test('A Release is not "signed by" while a generator of its set is unverified', async () => {
   const { git } = await signing({ 'web.json': web('1') });

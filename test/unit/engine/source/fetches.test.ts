@@ -160,3 +160,13 @@ test.each([
   const release = { metadata: { name: 'a' }, spec: { source: signed, ...spec }, status };
   expect(signatureOf(release as Parameters<typeof signatureOf>[0])).toContain(text);
 });
+
+test('A signed commit with the render that runs counts as signed', () => {
+  const status = {
+    source: { revision: 'b', signer: 'ci' },
+    lastAttempted: { revision: 'b', renderRef: 'same' },
+    history: [{ number: 1, renderRef: 'same', revision: 'a', appliedAt: '' }],
+  };
+  const release = { metadata: { name: 'a' }, spec: { source: signed }, status };
+  expect(signatureOf(release as Parameters<typeof signatureOf>[0])).toBe('signed by ci');
+});

@@ -21,6 +21,12 @@ describe('the kubeconfig of cluster add', () => {
 
   it.each([
     ['trusts the system if the context does', {}, undefined, {}],
+    [
+      'trusts the cluster and the system at another address',
+      {},
+      other,
+      { server: other, caPem: pem('own'), trustsSystem: true },
+    ],
     ['keeps the server name', { serverName: 'api' }, undefined, { serverName: 'api' }],
     [
       'leaves out a key in the file of the authority',

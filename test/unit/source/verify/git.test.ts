@@ -75,6 +75,7 @@ describe.each<typeof SSH>(sized({ short: [SSH], long: [SSH, PGP] }))('With $kind
     expect(await verdict({ semver: '*' }, { object: 'Tag' })).toMatch(signer);
     expect(await verdict({ commit }, { object: 'Tag' })).toMatch(signer);
     expect(await verdict({ tag: 'v1.0.0' }, { object: 'TagAndCommit' })).toContain('it has no signature');
+    expect(await verdict({ tag: 'v1.0.0' })).toContain('only its tag is signed: set verify.object to Tag');
     await git('update-ref', 'refs/tags/v2.0.0', 'refs/tags/v1.0.0');
     expect(await verdict({ semver: '*' }, { object: 'Tag' })).toContain('for something else (the tag v1.0.0');
     await git('tag', 'v3.0.0');
