@@ -38,7 +38,7 @@ const TEXT_FUNCTIONS = new Set([
 ]);
 
 /** Instructions of a regular expression that are executed in one step. */
-const INSTRUCTIONS_PER_STEP = 4;
+export const INSTRUCTIONS_PER_STEP = 4;
 
 /** Functions that `instrument` inserts; expressions cannot contain these names. */
 export const RANGE = '@range';

@@ -1,4 +1,5 @@
 import type { Source } from '../../api/release.ts';
+import { withColon } from '../source/gitUrl.ts';
 import { RenderError } from '../objects/errors.ts';
 import { isMap } from '../objects/value.ts';
 import { assignmentOf, imageOf, valuesFileOf } from '../render/argoSettings.ts';
@@ -146,8 +147,8 @@ export const RANGE = /[*<>=~^|]|^v?[0-9]+([.][0-9]+)?([.]x)+(-(0|alpha|beta|rc)[
 export const COMMIT = /^[0-9a-f]{40}$/;
 
 export function sourceOf(source: Fields): Source {
-  const [url = '', chart, revision = 'HEAD'] = [
-    source.text('repoURL'),
+  const [url, chart, revision = 'HEAD'] = [
+    withColon(source.text('repoURL') ?? ''),
     source.text('chart'),
     source.text('targetRevision'),
   ];

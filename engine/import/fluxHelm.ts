@@ -11,7 +11,7 @@ import {
   copySecretsStep,
   deleteStep,
   type Foreign,
-  forgetHelmStep,
+  forgetHelmSteps,
   type Imported,
   patchStep,
   releaseWith,
@@ -94,8 +94,8 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
   const record = isFound
     ? []
     : [copySecretsStep(['-l', `owner=helm,name=${releaseName},status=deployed`], stored, installed)];
-  const records = (isFound ? [stored] : [stored, installed]).map((where) =>
-    forgetHelmStep(releaseName, where),
+  const records = (isFound ? [stored] : [stored, installed]).flatMap((where) =>
+    forgetHelmSteps({ name: releaseName, namespace: where, cluster: release.spec.clusterRef?.name }),
   );
   const onTarget = (step: CommandWords): CommandWords => onCluster(release.spec.clusterRef?.name, step);
   const steps = {

@@ -5,7 +5,7 @@ import type { HelmRecord, Recorded } from '../chart/helmRecord.ts';
 import { CIPHERTEXT } from '../source/encrypted.ts';
 import { isPasswordKey, looksSecret, secretsIn } from './secrets.ts';
 import type { Finding } from './fields.ts';
-import { chartSource, forgetHelmStep, releaseWith, valuesSecretStep, type Imported } from './imported.ts';
+import { chartSource, forgetHelmSteps, releaseWith, valuesSecretStep, type Imported } from './imported.ts';
 
 export interface InstalledChart {
   name: string;
@@ -58,7 +58,7 @@ export function importHelm(installed: InstalledChart): Imported {
     standIns: isHidden ? [{ kind: 'Secret', name: secret, text: JSON.stringify(values) }] : [],
     steps: {
       prepare: isHidden ? [[...get, '|', ...valuesSecretStep(secret, namespace)]] : [],
-      finish: [forgetHelmStep(name, namespace, record.resource)],
+      finish: forgetHelmSteps({ name, namespace }, record.resource),
     },
   };
 }

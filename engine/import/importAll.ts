@@ -11,6 +11,7 @@ import { importHelmRelease } from './fluxHelm.ts';
 import { withoutRelease, type Foreign, type Imported, type Surroundings } from './imported.ts';
 import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
 import { addGitLogins } from './gitLogins.ts';
+import { subscriptionsOf } from './subscriptions.ts';
 import { firstLines } from '../../api/text.ts';
 
 const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings) => Imported | Imported[]>> =
@@ -87,7 +88,11 @@ export function importAll(around: Surroundings): Imported[] {
       : withoutSecrets(one, around.showsSecrets === true);
   });
   relate(all, around.all);
-  for (const one of all) addGitLogins(one, around.all);
+  const senders = around.all.filter(({ object }) => object.kind === 'Alert' || object.kind === 'AppProject');
+  for (const one of all) {
+    addGitLogins(one, around.all);
+    if ((one.release ?? one.made) !== undefined) one.findings.push(...subscriptionsOf(one.from, senders));
+  }
   const idOf = ({
     from: { object },
     made,

@@ -13,6 +13,8 @@ export interface Foreign {
   file: string;
   /** The objects of the tool in its content, if that was read. */
   contains?: ObjectKey[];
+  /** The files of its content, by their absolute paths, if that was built. */
+  readFiles?: readonly string[];
   /** What reading its content has shown. */
   findings?: Finding[];
   /** Set if its parent was built: the variables that are left in it. */
@@ -21,10 +23,26 @@ export interface Foreign {
   filled?: readonly string[] | undefined;
   /** It is from the render of another application. */
   isRendered?: boolean;
+  /** The chart, kustomization or folder that has made it. */
+  madeFrom?: Build;
   /** The values of secret variables, which may have been put into it. */
   secretTexts?: readonly string[];
   /** Its namespace is written in it, and not inferred. */
   hasOwnNamespace?: boolean;
+}
+
+/** The files of a build, by their absolute paths. */
+export interface Build {
+  /** Where it begins. */
+  folder: string;
+  files: readonly string[];
+  isChart?: boolean;
+}
+
+/** A comment at which the image automation of Flux writes a value. */
+export interface Marker {
+  path: Path;
+  comment: string;
 }
 
 /** What the conversions know besides the object itself. */
@@ -53,7 +71,7 @@ export type StandIn = { kind: 'ConfigMap' | 'Secret'; name: string } & (
   | { values: { base: Path; paths: Path[] } }
 );
 
-/** A command, word by word. `|` is a pipe, and `>` writes a JSON file. */
+/** A command, word by word. `|` is a pipe, and `>` writes a JSON or YAML file. */
 export type CommandWords = readonly string[];
 
 /** One application of another tool as a Release. */
@@ -69,6 +87,10 @@ export interface Imported {
   /** The commands of the handover, by phase. */
   steps: Partial<Record<'prepare' | 'stop' | 'remove' | 'finish', CommandWords[]>>;
   standIns?: StandIn[];
+  /** The files that its values were copied from, by their absolute paths. After the handover, a commit to them does not reach it. */
+  origins?: readonly string[];
+  /** Those that stand beside the values of the Release. */
+  markers?: readonly Marker[];
 }
 
 export type Made = Imported & { release: Release };
@@ -146,9 +168,23 @@ export function deleteStep(resource: string, { name, namespace = '' }: KubeObjec
   return kubectl(namespace, 'delete', resource, name);
 }
 
-/** Without its records, nobody can uninstall the release with Helm by mistake. */
-export function forgetHelmStep(name: string, namespace: string, resource = 'secrets'): CommandWords {
-  return kubectl(namespace, 'delete', resource, '-l', `owner=helm,name=${name}`);
+/**
+ * Without its records, nobody can uninstall the release with Helm by mistake. The way back needs them, and they have passwords, so they are
+ * saved outside of the checkout.
+ */
+export function forgetHelmSteps(
+  { name, namespace, cluster }: { name: string; namespace: string; cluster?: string | undefined },
+  resource = 'secrets',
+): CommandWords[] {
+  const records = [resource, '-l', `owner=helm,name=${name}`];
+  const file = ['helm', cluster ?? [], namespace, name]
+    .flat()
+    .join('_')
+    .replaceAll(/[^\w.-]/g, '-');
+  return [
+    kubectl(namespace, 'get', ...records, '-o', 'yaml', '>', `../${file}.yaml`),
+    kubectl(namespace, 'delete', ...records),
+  ];
 }
 
 /** Copies the Secrets that the arguments of `kubectl get` select to another namespace. */

@@ -8,6 +8,7 @@ import {
   isCelList,
   isCelMap,
   isCelUint,
+  listType,
   mapType,
 } from '@bufbuild/cel';
 import { libraryWith, METER } from '../cel/evaluate.ts';
@@ -15,8 +16,9 @@ import { fromJson, typeName } from '../cel/values.ts';
 import { escapeCommas, imageOf } from '../render/argoSettings.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 import { type Budget, STEPS } from './budget.ts';
+import { printf, regexReplaceAll, trunc } from './textFunctions.ts';
 
-const { BOOL, DYN, STRING } = CelScalar;
+const { BOOL, DYN, INT, STRING } = CelScalar;
 
 /** The budget of the expression that is being evaluated. As with METER, there is one at a time. */
 export const PAYER: { budget?: Budget } = {};
@@ -29,6 +31,14 @@ export const SET_LIBRARY = libraryWith([
     PAYER.budget?.spend(STEPS.parsing + text.length * STEPS.parsedCharacter);
     return fromJson(parseYaml(text, 'the text')[0]?.value ?? null, METER);
   }),
+  celFunc('trunc', [INT, STRING], STRING, trunc),
+  celFunc('printf', [STRING, listType(DYN)], STRING, (format, values) =>
+    printf(
+      format,
+      Array.from(values, (value) => textAt(value, []) ?? ''),
+    ),
+  ),
+  celFunc('regexReplaceAll', [STRING, STRING, STRING], STRING, regexReplaceAll),
   celFunc('escapeCommas', [STRING], STRING, escapeCommas),
   celFunc('kustomizeImage', [STRING], DYN, (text) => fromJson(imageOf(text), METER)),
   celMethod('textAt', mapType(DYN, DYN), [STRING], STRING, function (path) {

@@ -29,3 +29,8 @@ export function isSameRepository(address: string, remote: string): boolean {
     (one?.hostname === other?.hostname && path.includes('/'))
   );
 }
+
+/** Argo CD takes `git@HOST/PATH` for `git@HOST:PATH`, but git takes it for a folder. */
+export function withColon(address: string): string {
+  return address.replace(/^([\w.-]+@[a-z\d][a-z\d.-]*)\//i, '$1:');
+}

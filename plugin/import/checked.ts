@@ -25,11 +25,11 @@ const MAX_CHILDREN = 5000;
 
 type Io = Invocation['io'];
 
-/** @returns also the input with the objects that renders have added */
+/** @returns also the input with the objects that renders have added, and all objects of the other tool in these renders */
 export async function importChecked(
   around: Surroundings,
   { checkouts, io }: { checkouts: Checkouts; io: Io },
-): Promise<{ checked: Imported[]; input: readonly Foreign[] }> {
+): Promise<{ checked: Imported[]; input: readonly Foreign[]; defined: Foreign[] }> {
   const setting = { checkouts, env: io.env, plugins: discoveringPlugins(around.all) };
   const known = new Map<string, Promise<Rehearsal>>();
   const report = progressOn(io);
@@ -55,6 +55,7 @@ export async function importChecked(
       reportRepeated(seen);
       return {
         input,
+        defined: [...seen.values()].flatMap(({ defined = [] }) => defined),
         checked: await pMap(seen, (pair) => validated(withRehearsal(...pair)), { concurrency: 1 }),
       };
     }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Foreign, Surroundings } from '../../engine/import/imported.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
 import { safePath } from '../../engine/source/files.ts';
-import { parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { parseGitUrl, withColon } from '../../engine/source/gitUrl.ts';
 import { isA } from '../offline/diskTree.ts';
 import { foldersAbove } from './input.ts';
 import type { Source } from '../../api/release.ts';
@@ -63,7 +63,7 @@ export class Checkouts {
 
 /** `team/shop`, whatever the protocol and the host are. Undefined for a path on a disk. */
 function repositoryOf(address = ''): string | undefined {
-  const url = parseGitUrl(address);
+  const url = parseGitUrl(withColon(address));
   if (url === null || url.host === '') return undefined;
   return url.pathname
     .toLowerCase()

@@ -84,9 +84,10 @@ class Walk {
       this.#following.warn(
         `${fileOf(top ?? '')} cannot be built, so its objects are as they are written: ${built.problem}`,
       );
+    const madeFrom = { folder: top ?? '', files: built?.files ?? [] };
     const made =
       built?.problem === undefined
-        ? built?.objects.map((object) => ({ object, file: fileOf(top ?? '') }))
+        ? built?.objects.map((object) => ({ object, file: fileOf(top ?? ''), madeFrom }))
         : undefined;
     const first = inNamespaces(made ?? written, this.#following.namespace);
     this.#all = this.#all.concat(first);
@@ -175,9 +176,11 @@ class Walk {
     }
     this.#unbuilt.push(...built.unreadable);
     const secretTexts = [...(parent.secretTexts ?? []), ...secretTextsOf(variables?.values ?? new Map())];
+    const madeFrom = { folder: at, files: built.files };
     const found = objects.map((object) => ({
       object: childOf(parent.object, object),
       file,
+      madeFrom,
       secretTexts,
       filled: built.filled.get(keyString(keyOf(object))),
       // Without postBuild, a reference is only text, unless a webhook adds the variables that others have.
@@ -199,7 +202,7 @@ class Walk {
     for (const one of replaced) this.#waiting.delete(one);
     const fresh = made.filter((one) => one === itself || !this.#done.has(idOf(one)));
     this.#all = [...this.#all.filter((one) => !replaced.has(one)), ...fresh];
-    Object.assign(itself ?? parent, { findings, contains });
+    Object.assign(itself ?? parent, { findings, contains, readFiles: built.files });
     for (const one of fresh) if (isKustomization(one) && one !== itself) this.#waiting.add(one);
     // One that was built before its parent was still has that parent.
     for (const one of this.#all)

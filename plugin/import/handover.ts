@@ -4,6 +4,8 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Imported, CommandWords } from '../../engine/import/imported.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
+import { type Automations, automationSteps, farewellOf } from './automation.ts';
+import { inCheckout } from './definitions.ts';
 import { needsEdit } from './findings.ts';
 
 const FILE = 'releases.yaml';
@@ -15,10 +17,19 @@ export interface Written {
   fileOf: (one: Imported) => string;
 }
 
+export interface Handing {
+  written?: Written | undefined;
+  automations?: Automations | undefined;
+}
+
 type Phase = [text: string[], steps: CommandWords[]];
 
 /** Nothing stops the other tool before the Releases have their rights and Secrets, and are checked with them. */
-export function handover(all: readonly Imported[], verify: CommandWords, written?: Written): string[] {
+export function handover(
+  all: readonly Imported[],
+  verify: CommandWords,
+  { written, automations }: Handing,
+): string[] {
   const releases = all.flatMap(({ release }) => release ?? []);
   const of = (phase: keyof Imported['steps']): CommandWords[] =>
     all.flatMap(({ steps }) => steps[phase] ?? []);
@@ -45,6 +56,15 @@ export function handover(all: readonly Imported[], verify: CommandWords, written
     ...(written === undefined ? [] : [pushOf(written)]),
     [
       [
+        'Directly before the next step, compare with the cluster again: the other tool may have deployed a later version, which the',
+        'handover would take back. If that is so, make a new export if you use one, and import again.',
+      ],
+      of('stop').length === 0
+        ? []
+        : [written === undefined ? verify : [...verify, '--write', written.folder, '--check']],
+    ],
+    [
+      [
         'Stop the other tool, so that it deletes nothing. If its objects come from Git, first make the same change there,',
         'and remove them from Git afterwards: otherwise they come back. If they do not, save them first, to be able to go back.',
         ...(written === undefined
@@ -63,8 +83,15 @@ export function handover(all: readonly Imported[], verify: CommandWords, written
       ],
     ],
     [
+      ['Let the image automation of Flux write to the Releases, by its update.path.'],
+      automations === undefined
+        ? []
+        : automationSteps(all, automations, written === undefined ? 'FOLDER' : inCheckout(written.folder)),
+    ],
+    [
       [
-        "Delete Helm's records, so that nobody can uninstall the objects. To go back to Helm, save these Secrets first.",
+        "Save Helm's records for the way back, and delete them, so that nobody can uninstall the objects.",
+        'The files have passwords: do not commit them.',
       ],
       of('finish'),
     ],
@@ -86,11 +113,7 @@ export function handover(all: readonly Imported[], verify: CommandWords, written
       ? ['Replace CONTEXT_OF_NAME with the kubectl context of the Cluster NAME.']
       : []),
     ...lines,
-    ...(all.some(({ from }) => from.object.apiVersion.includes('fluxcd'))
-      ? [
-          'Deleting a namespace deletes its Releases with their objects. Uninstall Flux with --keep-namespace.',
-        ]
-      : []),
+    ...farewellOf(all, automations),
   ];
 }
 
@@ -176,6 +199,7 @@ function rightsOf(releases: readonly Release[]): CommandWords[] {
 
 function quoted(word: string, index: number, { [index + 1]: next }: CommandWords): string {
   const isOperator =
-    (word === '|' && next === 'kubectl') || (word === '>' && /^[\w.-]+\.json$/.test(next ?? ''));
+    (word === '|' && next === 'kubectl') ||
+    (word === '>' && /^(?:\.\.\/)?[\w.-]+\.(?:json|yaml)$/.test(next ?? ''));
   return /^[\w./:=,@-]+$/.test(word) || isOperator ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,5 +1,5 @@
 import { importHelm } from '../../engine/import/helm.ts';
-import { Fields, type Finding } from '../../engine/import/fields.ts';
+import { Fields } from '../../engine/import/fields.ts';
 import { orderByWaves } from '../../engine/import/syncWaves.ts';
 import { withContained } from '../../engine/import/contained.ts';
 import { withoutSecrets } from '../../engine/import/secrets.ts';
@@ -12,6 +12,10 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { readFiles } from '../offline/readFiles.ts';
 import { withSession } from '../../client/session/session.ts';
 import { printable } from '../../client/text/text.ts';
+import { type Automations, automationsIn } from './automation.ts';
+import { Definitions } from './definitions.ts';
+import { checkExports } from './exports.ts';
+import { originLines, withOrigins } from './origins.ts';
 import { Checkouts } from './checkouts.ts';
 import { importChecked, validated } from './checked.ts';
 import { NOT_AT_HAND } from './rehearse.ts';
@@ -25,7 +29,7 @@ import { discreet, importText } from './output.ts';
 /**
  * `import -f FILE…` and `import helm/NAME`: prints Releases for the applications of other tools, or writes them to a folder.
  * @returns 1 if there is no Release, with `--strict` if anything is not carried over, with `--verify` if a Release is not ready,
- * or with `--check` if the folder is out of date
+ * or with `--check` if the folder or an export is out of date
  */
 export const importCommand: Command = async (call) => {
   const { flags, name, io } = call;
@@ -42,7 +46,7 @@ export const importCommand: Command = async (call) => {
       `${flags.check ? '--check' : flags.prune === true ? '--prune' : '--write'} needs a folder`,
       'name it with --write FOLDER',
     );
-  const found =
+  const found: Found =
     name === undefined
       ? await fromFiles(call, warn)
       : { all: [await validated(await fromHelm(call, name.slice('helm/'.length)))] };
@@ -55,7 +59,14 @@ export const importCommand: Command = async (call) => {
   const all = flags.verify ? await (await import('./verifyAll.ts')).verifyAll(found.all, call) : found.all;
   // The steps name the files of what was imported, not of what --verify has found.
   if (!flags.check)
-    io.stdout.write(await importText(written ? found.all : all, verifyCommand(call), written));
+    io.stdout.write(
+      await importText(written ? found.all : all, verifyCommand(call), {
+        written,
+        automations: found.automations,
+      }),
+    );
+  const summary = flags.check ? (found.exports?.lines ?? []) : await originLines(found.all, io.env);
+  io.stderr.write(summary.map((line) => `${printable(line)}\n`).join(''));
   if (!flags.check || flags.strict || flags.verify || written === undefined)
     for (const text of warningsOf(written ? [...all, written.root] : all)) warn(text);
   const made = all.filter(({ release }) => release !== undefined);
@@ -71,26 +82,23 @@ export const importCommand: Command = async (call) => {
   return made.length + sets.length === 0 || hasFailed ? 1 : 0;
 };
 
-const IMAGE_POLICY: Finding = {
-  field: 'its file',
-  fate: 'differs',
-  why: 'comments are not kept: copy those with $imagepolicy into the Release, or the image automation of Flux stops',
-};
+/** What the input gives. */
+interface Found {
+  all: Imported[];
+  checkouts?: Checkouts;
+  automations?: Automations;
+  /** Only with `--check`. */
+  exports?: { lines: string[]; isBehind: boolean } | undefined;
+}
 
-async function fromFiles(
-  { flags, io }: Invocation,
-  warn: (text: string) => void,
-): Promise<{ all: Imported[]; checkouts: Checkouts }> {
+async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void): Promise<Found> {
   const { namespace, repo: repository, showSecrets: showsSecrets } = flags;
   const given = flags.variables === undefined ? {} : await variablesIn(flags.variables, io.stdin);
   const unreadable: Imported[] = [];
   const inputs: Input[] = [];
   for (const name of flags.filenames) {
     const written = (await readFiles([name], io.stdin)).flatMap((file) =>
-      objectsIn([file], unreadable).map((object) => ({
-        ...{ object, file: name === '-' ? '' : file.path },
-        ...(file.text.includes('"$imagepolicy"') && { findings: [IMAGE_POLICY] }),
-      })),
+      objectsIn([file], unreadable).map((object) => ({ object, file: name === '-' ? '' : file.path })),
     );
     inputs.push({ folder: name !== '-' && isA('folder', name) ? name : undefined, written });
   }
@@ -103,14 +111,24 @@ async function fromFiles(
     report: progressOn(io),
   });
   const around = { all, repository, typeAt: checkouts.typeAt, showsSecrets, prefersSets: flags.sets };
-  const { checked, input } = await importChecked(around, { checkouts, io });
+  const { checked, input, defined } = await importChecked(around, { checkouts, io });
   orderByWaves(checked);
+  const definitions = await Definitions.of(input, defined, io.env);
   const imported = [
-    ...withContained(checked, [...input, ...unbuilt.map(({ from }) => from)]),
+    ...withContained(withOrigins(checked, input, definitions), [
+      ...input,
+      ...unbuilt.map(({ from }) => from),
+    ]),
     ...unbuilt,
     ...unreadable,
   ];
-  if (imported.length > 0) return { all: imported, checkouts };
+  if (imported.length > 0)
+    return {
+      all: imported,
+      checkouts,
+      automations: automationsIn(input, definitions),
+      exports: flags.check ? await checkExports(input, definitions, io.env) : undefined,
+    };
   throw new CliProblem('the input has nothing to import', {
     why: ['it has no Application or ApplicationSet of Argo CD, and no Kustomization or HelmRelease of Flux'],
     hints: [

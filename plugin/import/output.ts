@@ -3,7 +3,7 @@ import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 import { documents } from '../print/documents.ts';
 import { printable } from '../../client/text/text.ts';
 import { lossesOf, originOf } from './findings.ts';
-import { handover, type Written } from './handover.ts';
+import { handover, type Handing } from './handover.ts';
 
 /** An object as YAML, after its findings. */
 export async function textOf(one: Imported, title = `From ${originOf(one)}`): Promise<string> {
@@ -20,22 +20,23 @@ export async function textOf(one: Imported, title = `From ${originOf(one)}`): Pr
   ]);
   return object === undefined
     ? `\n${notes}`
-    : (await documents([object])).replace('---\n', () => `---\n${notes}`);
+    : (await documents([object], one.markers)).replace('---\n', () => `---\n${notes}`);
 }
 
 /** The Releases as YAML unless they are in files, and then the steps of the handover. */
 export async function importText(
   all: readonly Imported[],
   verify: CommandWords,
-  written?: Written,
+  handing: Handing = {},
 ): Promise<string> {
+  const { written } = handing;
   const ready = all.filter((one) => (one.release ?? one.made) !== undefined);
   const parts: string[] = [];
   for (const one of all)
     if (written === undefined || (one.release ?? one.made) === undefined) parts.push(await textOf(one));
   // The elements of an ApplicationSet may all fail alike.
   const said = parts.filter((part, index) => part !== parts[index - 1]);
-  return said.join('') + (ready.length === 0 ? '' : `\n${comments(handover(ready, verify, written))}`);
+  return said.join('') + (ready.length === 0 ? '' : `\n${comments(handover(ready, verify, handing))}`);
 }
 
 /** Findings and steps quote the input. */

@@ -41,6 +41,8 @@ export interface Rehearsal extends Surveyed {
   keys: ObjectKey[];
   /** The objects of the other tool that it leaves out. */
   children: Foreign[];
+  /** Also those that are known already. */
+  defined?: Foreign[];
 }
 
 export const NOTHING_SEEN: Rehearsal = { remotes: [], findings: [], contains: [], keys: [], children: [] };
@@ -166,10 +168,19 @@ async function render(
         ? [inContent('note', 'it has no objects of its own, so the Release applies nothing')]
         : []),
     ];
-    const children = childrenIn(rendered, place).map((one) =>
+    const defined = definedIn(rendered, place, files).map((one) =>
       lacksValues ? { ...one, findings: [FROM_GUESSED_VALUES] } : one,
     );
-    return { findings, children, keys: rendered.objects.map(keyOf), contains: rendered.leftOut.map(keyOf) };
+    // Those of a Kustomization in the input are known already, with their variables (follow.ts).
+    const children =
+      place.from.object.kind === 'Kustomization' && place.from.isRendered !== true ? [] : defined;
+    return {
+      findings,
+      children,
+      defined: lacksValues ? [] : defined,
+      keys: rendered.objects.map(keyOf),
+      contains: rendered.leftOut.map(keyOf),
+    };
   } catch (error) {
     const asksCluster =
       error instanceof ChartRejected &&
@@ -179,11 +190,16 @@ async function render(
   }
 }
 
-/** Those of a Kustomization in the input are known already, with their variables (follow.ts). */
-function childrenIn({ leftOut }: Rendered, { release: { metadata, spec }, from, root }: AtHand): Foreign[] {
+function definedIn(
+  { leftOut }: Rendered,
+  { release: { metadata, spec }, from, root }: AtHand,
+  read: GitFiles,
+): Foreign[] {
   const isKustomization = from.object.kind === 'Kustomization';
-  if (isKustomization && from.isRendered !== true) return [];
-  const file = relative('.', join(root, spec.content?.path ?? '.')) || from.file;
+  const folder = join(root, spec.content?.path ?? '.');
+  const file = relative('.', folder) || from.file;
+  const files = allOf(read).map(({ path }) => join(root, path));
+  const madeFrom = { folder, files, isChart: contentTypeOf(spec) === 'helm' };
   return leftOut
     .filter((object) => isKindOf(toolOf(from.object), keyOf(object)))
     .map((written) => {
@@ -192,6 +208,7 @@ function childrenIn({ leftOut }: Rendered, { release: { metadata, spec }, from, 
       return {
         object: isKustomization ? childOf(from.object, object) : object,
         file,
+        madeFrom,
         isRendered: true,
         hasOwnNamespace: true,
         secretTexts: from.secretTexts ?? [],

@@ -1,3 +1,5 @@
+import { VERB } from '../../sets/textFunctions.ts';
+
 /** A text of Argo CD that is known now, or the CEL that gives it later. */
 export type Text =
   | { constant: string }
@@ -39,12 +41,22 @@ const FUNCTIONS: Readonly<Record<string, (...args: string[]) => string>> = {
   replace: (old, next, text) => `${text}.split(${old}).join(${next})`,
   base: (text) => `[${text}.trimSuffix('/').split('/')].map(parts, parts[size(parts) - 1])[0]`,
   normalize: (text) => `normalize(${text})`,
+  trunc: (length, text) => `trunc(${/^'(-?\d+)'$/.exec(length)?.[1] ?? `int(${length})`}, ${text})`,
+  regexReplaceAll: (pattern, text, replacement) => `regexReplaceAll(${pattern}, ${text}, ${replacement})`,
   toString: (text: string) => text,
 };
 
 function orDefault(fallback: Text, text: Text): Text {
   const isZero = 'isZero' in text ? `${text.isZero} || ` : '';
   return { cel: `(${isZero}${celOf(text)} == '' ? ${celOf(fallback)} : ${celOf(text)})` };
+}
+
+/** @returns undefined if the format is not written out, has another verb, or takes another number of values */
+function formatted([format, ...values]: readonly Text[]): Text | undefined {
+  if (format === undefined || !('constant' in format)) return undefined;
+  const verbs = (format.constant.match(VERB) ?? []).filter((verb) => verb !== '%%');
+  if (verbs.includes('%') || verbs.length !== values.length) return undefined;
+  return { cel: `printf(${celOf(format)}, [${values.map(celOf).join(', ')}])` };
 }
 
 const WORD = /"(?:[^"\\]|\\["\\nt])*"|`[^`]*`|[()|]|[^\s()|]+/g;
@@ -66,6 +78,7 @@ export function fromGoTemplate(expression: string, parameters: Parameters): Text
     const texts = args.flatMap((one) => textOf(one, name === 'default') ?? []);
     const translate = Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
     if (texts.length !== args.length) return undefined;
+    if (name === 'printf') return formatted(texts);
     if (name === 'default' && texts.length === 2) return orDefault(...(texts as [Text, Text]));
     return translate?.length === texts.length ? { cel: translate(...texts.map(celOf)) } : undefined;
   };
@@ -77,7 +90,7 @@ export function fromGoTemplate(expression: string, parameters: Parameters): Text
       return {
         constant: word.slice(1, -1).replaceAll(/\\./g, (escape) => JSON.parse(`"${escape}"`) as string),
       };
-    return /^`.*`$|^\d+$/s.test(word) ? { constant: word.replaceAll('`', '') } : undefined;
+    return /^`.*`$|^-?\d+$/s.test(word) ? { constant: word.replaceAll('`', '') } : undefined;
   };
   const command = (piped: readonly (Argument | undefined)[]): Argument | undefined => {
     const name = /^[a-z]/i.test(words[0] ?? '') ? words.shift() : undefined;

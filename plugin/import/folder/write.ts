@@ -30,7 +30,11 @@ interface Compared {
 /** With `--check`, it only reports. @throws CliProblem before anything is written */
 export async function writeFolder(
   given: string,
-  { all, checkouts = new Checkouts([]) }: { all: readonly Imported[]; checkouts?: Checkouts },
+  {
+    all,
+    checkouts = new Checkouts([]),
+    exports,
+  }: { all: readonly Imported[]; checkouts?: Checkouts; exports?: { isBehind: boolean } | undefined },
   { flags, io }: Invocation,
 ): Promise<Written & { isOutOfDate: boolean }> {
   const folder = folderAt(given);
@@ -62,7 +66,8 @@ export async function writeFolder(
   const lines = files.flatMap(
     (file) => lineOf(file, acts.includes(file))?.replace('FILE', () => join(given, file.path)) ?? [],
   );
-  const isOutOfDate = files.some((file) => OUT_OF_DATE.has(file.state) && !acts.includes(file));
+  const isOutOfDate =
+    exports?.isBehind === true || files.some((file) => OUT_OF_DATE.has(file.state) && !acts.includes(file));
   const summary = `${given} is ${isOutOfDate ? 'out of date' : 'up to date'}: ${count(wanted.size, 'file')}`;
   io.stderr.write([...lines, summary].map((line) => `${printable(line)}\n`).join(''));
   return { folder: given, root, fileOf: (one) => join(given, paths.get(one) ?? ''), isOutOfDate };

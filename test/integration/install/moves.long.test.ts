@@ -36,7 +36,7 @@ async function move(given: Setting, page: string, raise: string) {
     await runAll(given, [command]);
   }
   expect(await uids()).toBe(before);
-  const shown = commands.map((one) => one.replace(/ > \S+$/, ''));
+  const shown = commands.map((one) => one.replace(/ > [\w.]+$/, ''));
   expect(shown).toEqual(expect.arrayContaining(await printedCommands(given)));
   expect(await shell('git log -p')).not.toMatch(new RegExp(`${TOKEN}|${btoa(TOKEN)}`));
 }

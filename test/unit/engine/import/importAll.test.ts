@@ -235,7 +235,7 @@ test("The steps for Helm's records address the cluster of the HelmRelease", () =
   const spec = 'kubeConfig: {secretRef: {name: edge}}, storageNamespace: a, targetNamespace: b';
   const { prepare = [], finish = [], stop = [] } = imported(flux('HelmRelease', spec))[0]?.steps ?? {};
   const commands = [...prepare, ...finish].flatMap((step) => step.join(' ').split(' | '));
-  expect(commands).toHaveLength(5);
+  expect(commands).toHaveLength(7);
   for (const command of commands) expect(command).toMatch(/^kubectl --context=CONTEXT_OF_edge /);
   expect(stop.flat().join(' ')).not.toContain('--context');
 });
