@@ -14,7 +14,7 @@ import { markersFor } from './markers.ts';
 const COMMITS = 300;
 /** Files that the summary names, and that a comment names. */
 const LISTED = 40;
-const NAMED = 5;
+const NAMED = 10;
 
 /** Gives each Release and set its origins and its markers, and says if a parent has computed its values. */
 export function withOrigins(
@@ -49,21 +49,25 @@ function sourcesOf({ object }: Foreign, byKey: ReadonlyMap<string, Foreign>): Fo
 }
 
 function findingsOf(own: readonly Definition[], origins: readonly string[], { from }: Imported): Finding[] {
-  const { computedBy: build, files = [] } = own.find(({ computedBy }) => computedBy !== undefined) ?? {};
-  if (build === undefined) {
-    const names = origins.map(inCheckout);
-    const why = `they are copied from ${firstLines(names, NAMED).join(', ')}`;
-    const isInTitle = names.length === 1 && from.file !== '' && names[0] === inCheckout(from.file);
-    return names.length === 0 || isInTitle ? [] : [{ field: 'its values', fate: 'note', why }];
-  }
-  const folder = inCheckout(build.folder);
-  // A bot may add a file to a chart each day, which must not change this comment.
-  const names = files
-    .map(inCheckout)
-    .filter((name) => build.isChart !== true || !`${name}/`.startsWith(`${folder}/`));
-  const shaping = firstLines(build.isChart === true ? [folder, ...names] : names, NAMED).join(', ');
-  const why = `the ${build.isChart === true ? 'chart' : 'kustomization'} ${folder} computes them, and they are copied as they are now. A commit to ${shaping} no longer deploys it`;
-  return [{ field: 'its values', fate: 'differs', why }];
+  const build = own.find(({ computedBy }) => computedBy !== undefined)?.computedBy;
+  const chart = build?.isChart === true ? inCheckout(build.folder) : undefined;
+  // A bot may add a file to a chart each day, which must not change the comment.
+  const isInChart = (name: string): boolean =>
+    chart !== undefined && (chart === '.' || name.startsWith(`${chart}/`));
+  const names = [
+    ...new Set(origins.map(inCheckout).map((name) => (isInChart(name) ? (chart ?? name) : name))),
+  ];
+  const isInTitle = names.length === 1 && from.file !== '' && names[0] === inCheckout(from.file);
+  const parent = chart === undefined ? 'a parent kustomization' : `the chart ${chart}`;
+  const said: [isSo: boolean, fate: Finding['fate'], why: string][] = [
+    [
+      build !== undefined,
+      'differs',
+      `${parent} computes them. They are copied as they are now, so a commit to its files no longer deploys them`,
+    ],
+    [names.length > 0 && !isInTitle, 'note', `they are copied from ${firstLines(names, NAMED).join(', ')}`],
+  ];
+  return said.flatMap(([isSo, fate, why]) => (isSo ? { field: 'its values', fate, why } : []));
 }
 
 /** The files that stop deploying, the busiest first. */

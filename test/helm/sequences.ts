@@ -30,7 +30,8 @@ export type Step =
   /** Nothing that Helm would see has changed, so nobody runs it. */
   | { is: 'edit of an ignored file' | 'takeover as it is' | 'revert of what was refused'; input: Input }
   /** Only Convoy loses something. */
-  | { is: Loss; isLoss: true }
+  | { is: Exclude<Loss, 'restore without inventory'>; isLoss: true }
+  | { is: 'restore without inventory'; isLoss: true; input: Input }
   | { is: 'pin'; to: number }
   | { is: 'rotation by hand'; password: string }
   | { is: 'keep by hand' | 'delete' };
@@ -127,7 +128,9 @@ class Story {
     const is = this.#chance.one(['restore without status', 'new child of a parent', ...all] as const);
     if (is === 'restore without inventory')
       this.#good.splice(0, Infinity, { at: this.#steps.length, input: this.#input });
-    this.#steps.push({ is, isLoss: true });
+    this.#steps.push(
+      is === 'restore without inventory' ? { is, isLoss: true, input: this.#input } : { is, isLoss: true },
+    );
   }
 
   #installAgain(): void {

@@ -420,7 +420,7 @@ describe('What would be lost', () => {
     const hookTimeout = () =>
       cluster.kubectl('get', 'release', 'app', '-n', namespace(), '-o', 'jsonpath={..hookTimeout}');
     await ends(0, apply('-f', chart, '--set', 'key=first-of-two', '--timeout', '20m'));
-    expect(await hookTimeout()).toBe('20m');
+    expect(await hookTimeout()).toBe('20m0s');
     await ends(0, apply('-f', chart, '--set', 'key=second-of-two'));
     expect(await hookTimeout()).toBe('');
     for (const flags of [['--dry-run'], []]) {

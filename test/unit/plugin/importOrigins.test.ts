@@ -60,7 +60,7 @@ test.each([
     'apps/patch.yaml': patch,
   });
   expect(web).toMatch(expected);
-  expect(web).toMatch(/differs: its values: the kustomization apps .*apps\/patch.yaml/);
+  expect(web).toMatch(/differs: its values: a parent kustomization[^]*copied from .*apps\/patch.yaml/);
   expect(web).not.toContain('other.yaml');
 });
 

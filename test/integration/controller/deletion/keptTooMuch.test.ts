@@ -86,9 +86,11 @@ test('A successor on the claim of a removed Release gets a warning, whose comman
 
 test('A Namespace that is left is named until it is gone', LONG_ONLY, async () => {
   const name = `${releases.namespace}-left`;
-  await install('app', [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }]);
-  const kept = { name: 'kept', annotations: { 'convoy.kumodo.io/prune': 'disabled' } };
-  await releases.cluster.api.must('POST', `/api/v1/namespaces/${name}/configmaps`, { metadata: kept });
+  const kept = { name: 'kept', namespace: name, annotations: { 'convoy.kumodo.io/prune': 'disabled' } };
+  await install('app', [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: kept },
+  ]);
   await change('app', []);
   await releases.event('Warning', 'LeftBehind', `kubectl delete namespace ${name}`);
   await expect.poll(() => why('app')).toMatch(`ConfigMap kept in ${name} in it says`);
