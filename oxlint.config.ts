@@ -55,6 +55,13 @@ const TOO_NEW = {
   message: 'Node 20 lacks this method, and so does plugin/bundle/olderNode.ts.',
 };
 
+const RAW_POLICY = {
+  selector:
+    ':matches(MemberExpression[property.name=/^(sync|failure)Policy$/], ObjectPattern > Property[key.name=/^(sync|failure)Policy$/])',
+  message: 'Read it with policyOf of engine/objects/policy.ts, which knows the defaults.',
+};
+const CLOCK = { selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: PURE };
+
 export default defineConfig({
   plugins: ['typescript'],
   // ESLint's own rules, for the one that oxlint does not have.
@@ -102,12 +109,14 @@ export default defineConfig({
           { object: 'crypto', property: 'randomUUID', message: PURE },
           { property: 'getRandomValues', message: PURE },
         ],
-        'eslint-js/no-restricted-syntax': [
-          'error',
-          TOO_NEW,
-          { selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: PURE },
-        ],
+        'eslint-js/no-restricted-syntax': ['error', TOO_NEW, CLOCK, RAW_POLICY],
       },
+    },
+    { files: ['controller/**'], rules: { 'eslint-js/no-restricted-syntax': ['error', TOO_NEW, RAW_POLICY] } },
+    {
+      // These define, check or write the fields.
+      files: ['api/**', 'engine/admission/**', 'engine/import/**', 'engine/objects/policy.ts'],
+      rules: { 'eslint-js/no-restricted-syntax': ['error', TOO_NEW, CLOCK] },
     },
     {
       files: ['test/**'],

@@ -61,7 +61,7 @@ export const FLEET_DEFAULTS = {
   onBreach: 'ResetSoak',
 } as const;
 /** Members of the canary that are followed through its soak. */
-export const MAX_WITNESSES = 20;
+export const MAX_CANARIES = 20;
 /** Members that a list in the status of a Fleet names. */
 export const MAX_NAMED_MEMBERS = 20;
 /** Maximum number of signals of a Fleet, besides the standard ones. */

@@ -14,7 +14,7 @@ export interface SyncRequest {
 }
 
 /** What a client asks for. */
-export type SyncWish = Omit<SyncRequest, 'supersedes'>;
+export type NewSyncRequest = Omit<SyncRequest, 'supersedes'>;
 
 /** Whether a client waits for the existing request or writes its own. */
 export type SyncDecision = { join: SyncRequest } | { write: SyncRequest };
@@ -45,22 +45,22 @@ export function formatSyncRequest({ id, force, rerender, supersedes }: SyncReque
  * annotation with the resourceVersion of the Release that it read.
  * @param annotation current value of the annotation; undefined if it is not set
  * @param handled ids in `status.sync.recent`
- * @param wish the client's own request
+ * @param asked the client's own request
  * @returns `join` if the pending request does at least as much as the client's own, otherwise `write` with the
  * request to write
  */
 export function joinOrReplace(
   annotation: string | undefined,
   handled: readonly string[],
-  wish: SyncWish,
+  asked: NewSyncRequest,
 ): SyncDecision {
   const waiting = unhandledRequest(annotation, handled);
-  if (waiting === undefined) return { write: { ...wish, supersedes: [] } };
-  const force = waiting.force || wish.force;
-  if (force === waiting.force && (wish.rerender ?? waiting.rerender) === waiting.rerender)
+  if (waiting === undefined) return { write: { ...asked, supersedes: [] } };
+  const force = waiting.force || asked.force;
+  if (force === waiting.force && (asked.rerender ?? waiting.rerender) === waiting.rerender)
     return { join: waiting };
   const supersedes = [waiting.id, ...waiting.supersedes].slice(0, MAX_SUPERSEDED);
-  return { write: { ...waiting, ...wish, force, supersedes } };
+  return { write: { ...waiting, ...asked, force, supersedes } };
 }
 
 /**

@@ -19,15 +19,15 @@ import { ClusterWaves } from './observer/clusterWaves.ts';
 import { SetRevisions } from './store/revisions.ts';
 import { Questions } from './observer/questions.ts';
 import { StaleStatuses } from './observer/staleStatuses.ts';
-import { Heirs } from './observer/heirs.ts';
-import { Horizon } from './observer/horizon.ts';
+import { Heirs } from './deletion/heirs/heirs.ts';
+import { WatchedReleases } from './observer/watchedReleases.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
 import type { Options } from './options.ts';
 import { watchPushes } from './push/relay.ts';
 import { reportRuleFault } from './release/outcome/events.ts';
 import { BACKOFF, ReleaseLoop } from './releaseLoop.ts';
-import { KnownWishes } from './render/knownWishes.ts';
+import { WantedObjectsCache } from './render/wantedObjectsCache.ts';
 import { RenderTurns } from './render/turns.ts';
 import { Reports } from './reports/reports.ts';
 import { ServiceAccounts } from './run/serviceAccounts.ts';
@@ -75,7 +75,7 @@ export class Controller {
   readonly #manager = new Manager();
   readonly #base: BaseServices;
   readonly #options: ControllerOptions;
-  readonly #horizon: Horizon;
+  readonly #watched: WatchedReleases;
   readonly #queue: ReconcileLoop<Release>;
   readonly #releases: Reflector<Release>;
   readonly #catalogue: FleetCatalogue;
@@ -99,9 +99,9 @@ export class Controller {
       backoff: BACKOFF,
       hooks: base.metrics.queue,
     });
-    this.#horizon = new Horizon(home.client, base.command);
+    this.#watched = new WatchedReleases(home.client, base.command);
     const releases = reflectorOf<Release>(home.client, RESOURCES.Release, {
-      scope: this.#horizon.releases,
+      scope: this.#watched.releases,
       onFault: this.#fault,
     });
     this.#queue = queue;
@@ -216,7 +216,7 @@ export class Controller {
     const inventories = watchInventoryEdits(
       home.client,
       (owner, state) => this.#loop.inventoryChanged(owner, state),
-      { scope: this.#horizon.inventories, onFault: fault },
+      { scope: this.#watched.inventories, onFault: fault },
     );
     const observer = manager.add(this.#observe(home, fault), remembering);
     const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
@@ -248,7 +248,7 @@ export class Controller {
       others: this.#others(inventories),
       stale: new StaleStatuses(),
       revisions: new SetRevisions(home.client, log),
-      wishes: new KnownWishes(),
+      wantedObjects: new WantedObjectsCache(),
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),
@@ -261,9 +261,10 @@ export class Controller {
 
   #others(inventories: Reflector<KubeObject>): Services['others'] {
     return {
-      listed: (signal) => this.#horizon.widen({ releases: this.#releases, inventories }, signal),
+      listed: (signal) => this.#watched.widen({ releases: this.#releases, inventories }, signal),
       servicesOf: (release) => this.#clusters.of(release),
-      readerOf: (maker) => actingFor(maker, this.#services, this.#options.defaultServiceAccount).sourceReader,
+      readerOf: (creator) =>
+        actingFor(creator, this.#services, this.#options.defaultServiceAccount).sourceReader,
       targetOf: (release) => this.#clusters.targetOf(release),
       refresh: (set) => this.#sets?.refresh(set),
     };

@@ -4,7 +4,7 @@ import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
 import { conditionOf, hasUnexpectedError } from '../engine/status/conditions.ts';
-import { waveStandingOf } from '../engine/waves/clusterWave.ts';
+import { clusterWaveStatusOf } from '../engine/waves/clusterWave.ts';
 import { ConnectionError } from '../kube/transport/errors.ts';
 import type { Reflector } from '../kube/watch/reflector.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
@@ -22,6 +22,7 @@ import type { Services } from './run/services.ts';
 import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
 import { replaced } from '../engine/notifications/commits.ts';
 import { deletionNews } from '../engine/notifications/news.ts';
+import { policyOf } from '../engine/objects/policy.ts';
 
 /** Back-off for failed reconciles. */
 export const BACKOFF = { baseMs: 200, maxMs: 120_000 };
@@ -180,11 +181,11 @@ export class ReleaseLoop {
 
   #learn(release: Release): void {
     this.#services.rules.learn(storeKey(release), release);
-    this.#learnStanding(storeKey(release));
+    this.#learnWaveStatus(storeKey(release));
   }
 
   /** Higher waves must not go on by a status that this process has already replaced. */
-  #learnStanding(key: string): void {
+  #learnWaveStatus(key: string): void {
     const seen = this.#releases.get(key);
     const latest = this.#latest.of(key, seen);
     if (seen !== undefined) this.#services.clusterWaves.learn(key, seen, latest);
@@ -202,7 +203,7 @@ export class ReleaseLoop {
     if (CHANGE_DELAY_MS[change] === 0) this.#markStale(object);
     this.#queue.add(object.release, CHANGE_DELAY_MS[change]);
     // In manual mode drift is not corrected, so there is no fight.
-    if (change === 'fight' && release !== undefined && release.spec.syncPolicy?.mode !== 'Manual')
+    if (change === 'fight' && release !== undefined && !policyOf(release).isManual)
       warnOfFight(this.#services, release, object);
   }
 
@@ -210,7 +211,7 @@ export class ReleaseLoop {
     const { stale } = this.#services;
     const release = this.#latest.of(key, this.#releases.get(key));
     const saysHealthy =
-      release !== undefined && isAssessed(release) && waveStandingOf(release)?.isHealthy === true;
+      release !== undefined && isAssessed(release) && clusterWaveStatusOf(release)?.isHealthy === true;
     if (isUnhealthy && saysHealthy) stale.doubt(key, 'contradicted');
     else stale.health.changed(key);
   }
@@ -296,7 +297,7 @@ export class ReleaseLoop {
       this.#services.command?.onReconciled(next.release ?? release);
       return next;
     } finally {
-      this.#learnStanding(key);
+      this.#learnWaveStatus(key);
     }
   }
 
@@ -320,7 +321,7 @@ export class ReleaseLoop {
     if (written === undefined) return;
     const key = storeKey(release);
     this.#latest.written(key, written);
-    this.#learnStanding(key);
+    this.#learnWaveStatus(key);
     this.#services.notifier.send(written, failure.news());
     this.#services.notifier.sendCommits(written, written.status?.commits);
     this.#services.command?.onReconciled(written);

@@ -2,7 +2,7 @@ import type { KubeObject } from '../api/object.ts';
 import type { KubeClient } from './client.ts';
 import { builtIn } from './resource.ts';
 
-type Verdict = Record<'allowed', boolean>;
+type AccessVerdict = Record<'allowed', boolean>;
 
 const GROUPS = {
   TokenReview: 'authentication.k8s.io',
@@ -34,7 +34,7 @@ export async function isAllowed(
   spec: object,
   signal?: AbortSignal,
 ): Promise<boolean> {
-  return (await review<Verdict>(client, 'SubjectAccessReview', spec, signal)).allowed === true;
+  return (await review<AccessVerdict>(client, 'SubjectAccessReview', spec, signal)).allowed === true;
 }
 
 /** Whether the client itself has the right. */
@@ -42,7 +42,9 @@ export async function hasRight(
   client: Pick<KubeClient, 'create'>,
   resourceAttributes: object,
 ): Promise<boolean> {
-  return (await review<Verdict>(client, 'SelfSubjectAccessReview', { resourceAttributes })).allowed === true;
+  return (
+    (await review<AccessVerdict>(client, 'SelfSubjectAccessReview', { resourceAttributes })).allowed === true
+  );
 }
 
 /** The name of the client, as the API server knows it. */

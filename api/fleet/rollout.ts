@@ -2,7 +2,7 @@ import type { Static } from 'typebox';
 import { APPROVALS, fleetVersion, ROLLOUT_MODES } from './fleet.ts';
 import { commonStatus, message } from '../fragments.ts';
 import { type KindDefinition, AGE, column, ofCondition, wideColumn } from '../kind.ts';
-import { MAX_FAILING, MAX_WITNESSES } from '../limits.ts';
+import { MAX_FAILING, MAX_CANARIES } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
 import {
   boolean,
@@ -126,7 +126,7 @@ const status = object('Progress of the rollout; written only by the controller.'
       wave: integer('The wave that has to prove it: the first one with members.', { maximum: MAX_WAVES }),
       witnesses: optional(
         list('UIDs of its members that have held the gate since the soak began.', string('A UID.', 128), {
-          maxItems: MAX_WITNESSES,
+          maxItems: MAX_CANARIES,
         }),
       ),
       provenBy: optional(string('The member that has held the gate for the whole soak.', 317)),

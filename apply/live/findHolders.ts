@@ -5,10 +5,10 @@ import { isNamedRule, mayBeRule, rulesIn } from '../../engine/plan/admissionRule
 import { reasonToLeave } from '../../engine/plan/deletion.ts';
 import { addressesIn, blamesHolder, holdsAddress } from '../../engine/plan/denials.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
-import { rollsBack } from '../../engine/rollout/rollout.ts';
 import type { TargetCluster } from '../cluster/cluster.ts';
 import { type Inventory, redundantEntries } from '../stored/inventory.ts';
 import { type LiveObject, LiveObjects } from './liveObjects.ts';
+import { rollsBack } from '../../engine/objects/policy.ts';
 
 /** On the word of admission, only kinds are deleted that have neither data nor pods. */
 const REPLACEABLE: ReadonlySet<string> = new Set([

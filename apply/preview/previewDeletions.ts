@@ -7,7 +7,7 @@ import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
 import { keysOfHooks, objectsOfPlan } from '../../engine/plan/plan.ts';
 import { NO_SURROUNDINGS } from '../../engine/prune/snapshot.ts';
-import { decideLeaving, type Verdict } from '../../engine/prune/verdict.ts';
+import { decideLeaving, type LeavingVerdict } from '../../engine/prune/verdict.ts';
 import { ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';
 import { applyErrorOf } from '../object/applyError.ts';
 import { CONCURRENCY, partition } from '../cluster/cluster.ts';
@@ -81,7 +81,7 @@ async function preview(
 
   const verdicts = isPruned
     ? await verdictsOn(deletion, redundant, render?.renderRef)
-    : new Map<string, Verdict>();
+    : new Map<string, LeavingVerdict>();
   const stages = planDeletion(redundant, staying).flatMap((wave) => wave.stages);
   const previews: ObjectPreview[] = [];
   for (const { entries } of stages) {
@@ -105,7 +105,7 @@ async function verdictsOn(
   scope: DeletionScope,
   listed: readonly InventoryEntry[],
   renderRef: string | undefined,
-): Promise<ReadonlyMap<string, Verdict>> {
+): Promise<ReadonlyMap<string, LeavingVerdict>> {
   const { release, manifests, goingBack } = scope;
   const now = new Date();
   const leaving = { at: now.toISOString(), goesBack: goingBack !== undefined };
@@ -141,7 +141,10 @@ async function keysIn({ home, release, listed }: DeletionScope, renderRef: strin
   }
 }
 
-function withVerdict(decision: DeletionDecision | Unread, verdicts: ReadonlyMap<string, Verdict>): Decided {
+function withVerdict(
+  decision: DeletionDecision | Unread,
+  verdicts: ReadonlyMap<string, LeavingVerdict>,
+): Decided {
   const { entry, action } = decision;
   const verdict = verdicts.get(keyString(entry));
   if (action !== 'delete' || verdict === undefined || verdict.is === 'go') return decision;

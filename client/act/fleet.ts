@@ -30,18 +30,18 @@ export async function actOnFleet(
 async function create(
   { client }: Session,
   of: Fleet,
-  wish: Omit<FleetActionSpec, 'fleet'>,
+  asked: Omit<FleetActionSpec, 'fleet'>,
 ): Promise<FleetAction> {
   const { metadata, status } = of;
   const { namespace = '', name: fleet } = metadata;
   // A version can be set whatever the last rollout does; every other verb is about that rollout.
-  const isAboutRollout = wish.verb !== 'SetVersion' && wish.verb !== 'ClearHold';
+  const isAboutRollout = asked.verb !== 'SetVersion' && asked.verb !== 'ClearHold';
   const rollout = isAboutRollout && status?.rollout !== undefined ? { rollout: status.rollout } : {};
   return await client.create<FleetAction>(RESOURCES.FleetAction, {
     apiVersion: API_VERSION,
     kind: 'FleetAction',
     metadata: { name: '', generateName: `${fleet}-`, namespace, ownerReferences: [ownedBy(of)] },
-    spec: { fleet, ...wish, ...rollout },
+    spec: { fleet, ...asked, ...rollout },
   });
 }
 

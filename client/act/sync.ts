@@ -3,7 +3,12 @@ import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
-import { formatSyncRequest, joinOrReplace, type SyncRequest, type SyncWish } from '../../api/syncRequest.ts';
+import {
+  formatSyncRequest,
+  joinOrReplace,
+  type SyncRequest,
+  type NewSyncRequest,
+} from '../../api/syncRequest.ts';
 import { despiteConflicts } from '../../kube/transport/errors.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
@@ -28,11 +33,11 @@ export async function requestSync(
   name: string,
   { force, rerender }: { force: boolean; rerender?: boolean },
 ): Promise<Asked> {
-  const wish: SyncWish = { id: randomUUID(), force, ...(rerender === true && { rerender }) };
+  const asked: NewSyncRequest = { id: randomUUID(), force, ...(rerender === true && { rerender }) };
   return await despiteConflicts(async () => {
     const release = await getRelease(session, name);
     if (!hasFailedDeleteHook(release.status?.hooks)) rejectDeleted(release);
-    const decision = joinOrReplace(release.metadata.annotations?.[SYNC], handledIds(release), wish);
+    const decision = joinOrReplace(release.metadata.annotations?.[SYNC], handledIds(release), asked);
     if ('join' in decision) return { request: decision.join, joined: true, release };
     return { request: decision.write, joined: false, release: await write(session, release, decision.write) };
   });

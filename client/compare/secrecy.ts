@@ -9,7 +9,7 @@ import { Redaction } from '../../engine/source/redaction.ts';
 import { piecesOf } from '../../engine/source/secretForms.ts';
 
 /** What is known about the values of Secrets in the objects that a command prints. */
-export interface Known {
+export interface KnownSecrets {
   /** Values of the Secrets that the source refers to. */
   secrets: readonly string[];
   /** Further values, which are only found by their text: those of stored versions, and of the Secrets among the objects. */
@@ -31,7 +31,7 @@ export class Secrecy {
   readonly #blind: ReadonlyMap<string, KubeObject> | undefined;
   readonly #source: ReadonlyMap<string, KubeObject> | undefined;
 
-  constructor({ secrets, listed = [], blind, source }: Known) {
+  constructor({ secrets, listed = [], blind, source }: KnownSecrets) {
     const all = [...secrets, ...listed];
     this.#hasSecrets = secrets.length > 0;
     this.#values = new Set(all.filter((value) => value !== ''));

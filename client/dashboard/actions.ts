@@ -9,19 +9,19 @@ import { problemLines } from '../lines/problem.ts';
 import { doneText } from '../lines/fleetDone.ts';
 import { askedText, pinnedLines, resumedLines, suspendedLines, unpinnedLines } from '../lines/asked.ts';
 import type { ActionResult } from './protocol.ts';
-import type { Verb, Wish } from './wish.ts';
+import type { Verb, UserAction } from './userAction.ts';
 
 /** How the page shows what the terminal would. */
 export const PLAIN = { width: Infinity, paint: (text: string): string => text };
 
-type Action = (session: Session, wish: Wish) => Promise<string>;
+type Action = (session: Session, asked: UserAction) => Promise<string>;
 
 const ACTIONS: Readonly<Record<Verb, Action>> = {
   'release sync': async (session, { name, force = false }) =>
     askedText(await requestSync(session, name, { force })),
-  'release pin': async (session, wish) => {
-    const request = { to: { number: required(wish, 'to') }, reason: required(wish, 'reason') };
-    return textOf(pinnedLines(await pinRelease(session, wish.name, { ...request, force: wish.force })));
+  'release pin': async (session, asked) => {
+    const request = { to: { number: required(asked, 'to') }, reason: required(asked, 'reason') };
+    return textOf(pinnedLines(await pinRelease(session, asked.name, { ...request, force: asked.force })));
   },
   'release unpin': async (session, { name }) => textOf(unpinnedLines(await unpinRelease(session, name))),
   'release suspend': async (session, { name, reason }) =>
@@ -38,26 +38,29 @@ const ACTIONS: Readonly<Record<Verb, Action>> = {
 };
 
 function ofFleet(verb: FleetRequest['verb']): Action {
-  return async (session, wish) =>
+  return async (session, asked) =>
     doneText(
-      await actOnFleet(session, wish.name, {
+      await actOnFleet(session, asked.name, {
         verb,
-        reason: required(wish, 'reason'),
-        ...((verb === 'SetVersion' || verb === 'Approve') && { version: required(wish, 'version') }),
-        ...(wish.expedite === true && { expedite: true }),
-        ...(wish.skipCanary === true && { skipCanary: true }),
+        reason: required(asked, 'reason'),
+        ...((verb === 'SetVersion' || verb === 'Approve') && { version: required(asked, 'version') }),
+        ...(asked.expedite === true && { expedite: true }),
+        ...(asked.skipCanary === true && { skipCanary: true }),
       }),
     );
 }
 
-function required<Field extends keyof Wish>(wish: Wish, field: Field): NonNullable<Wish[Field]> {
-  const value = wish[field];
+function required<Field extends keyof UserAction>(
+  asked: UserAction,
+  field: Field,
+): NonNullable<UserAction[Field]> {
+  const value = asked[field];
   if (value === undefined || String(value).trim() === '')
-    throw new CliProblem(`${wish.verb} needs the field ${field}`);
+    throw new CliProblem(`${asked.verb} needs the field ${field}`);
   return value;
 }
 
-const TYPES: Readonly<Record<keyof Wish, 'string' | 'number' | 'boolean'>> = {
+const TYPES: Readonly<Record<keyof UserAction, 'string' | 'number' | 'boolean'>> = {
   verb: 'string',
   namespace: 'string',
   name: 'string',
@@ -70,17 +73,17 @@ const TYPES: Readonly<Record<keyof Wish, 'string' | 'number' | 'boolean'>> = {
 };
 
 /** @throws CliProblem if this is not what a dialog sends */
-export function readWish(sent: unknown): Wish {
-  const wish = { ...(sent as Wish) };
-  for (const [field, value] of Object.entries(wish))
-    if (typeof value !== TYPES[field as keyof Wish])
+export function readUserAction(sent: unknown): UserAction {
+  const asked = { ...(sent as UserAction) };
+  for (const [field, value] of Object.entries(asked))
+    if (typeof value !== TYPES[field as keyof UserAction])
       throw new CliProblem(`invalid field ${JSON.stringify(field)}`);
-  if (!Object.hasOwn(ACTIONS, wish.verb)) throw new CliProblem('this action does not exist');
-  return { ...wish, namespace: required(wish, 'namespace'), name: required(wish, 'name') };
+  if (!Object.hasOwn(ACTIONS, asked.verb)) throw new CliProblem('this action does not exist');
+  return { ...asked, namespace: required(asked, 'namespace'), name: required(asked, 'name') };
 }
 
-export async function perform(session: Session, wish: Wish): Promise<string> {
-  return await ACTIONS[wish.verb]({ ...session, namespace: wish.namespace }, wish);
+export async function perform(session: Session, asked: UserAction): Promise<string> {
+  return await ACTIONS[asked.verb]({ ...session, namespace: asked.namespace }, asked);
 }
 
 /** The answer to a request that has failed. */

@@ -10,7 +10,7 @@ import { readInventory } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 import { printable } from '../text/text.ts';
 import type { ActionResult, LiveObjects } from './protocol.ts';
-import { quoted, withFlags } from './wish.ts';
+import { quoted, withFlags } from './userAction.ts';
 
 const SHOWN = 200;
 const AT_ONCE = 4;

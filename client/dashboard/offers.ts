@@ -5,12 +5,12 @@ import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollou
 import { afterResume, afterSync, afterUnpin } from '../../engine/summary/afterChange.ts';
 import { isPinHeldUp } from '../state/heldPin.ts';
 import type { Offer } from './protocol.ts';
-import { standingNow } from './rows.ts';
-import type { Wish } from './wish.ts';
+import { listedStateNow } from './rows.ts';
+import type { UserAction } from './userAction.ts';
 import { isProven } from '../../engine/fleet/evidence/canary.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
 
-type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<Wish, 'namespace' | 'name'> };
+type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<UserAction, 'namespace' | 'name'> };
 
 /**
  * The actions that make sense for a Release now, the most likely one first.
@@ -69,7 +69,7 @@ const SUSPEND: Draft = {
 
 /** What applies a version that has just failed never comes first. */
 function draftsFor(release: Release): Draft[] {
-  const { state } = standingNow(release);
+  const { state } = listedStateNow(release);
   const again =
     state === 'Failed' || state === 'RolledBack' ? [{ ...START_AGAIN, preview: wantedBy(release) }] : [];
   const sync: Draft = {

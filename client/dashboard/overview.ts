@@ -1,12 +1,12 @@
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { defined } from '../../engine/objects/value.ts';
-import { type StateName, STATES } from '../../engine/summary/standing.ts';
+import { type StateName, STATES } from '../../engine/summary/listedState.ts';
 import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import { rankReleases } from '../lines/clusterWaves.ts';
 import { RowInventories } from './inventories.ts';
 import type { Overview, Row } from './protocol.ts';
-import { byNeed, fleetRow, keyOf, needsInventory, releaseRow, standingNow } from './rows.ts';
+import { byNeed, fleetRow, keyOf, needsInventory, releaseRow, listedStateNow } from './rows.ts';
 import { setsOf } from './sets.ts';
 import type { Stream, View } from './tab.ts';
 import type { Watched } from './watched.ts';
@@ -34,7 +34,7 @@ export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: C
     const found = find === '' ? releases : releases.filter((release) => storeKey(release).includes(find));
     const chosen = firstOfEach(found, SHOWN * (more + 1));
     if (watched.trouble === undefined)
-      inventories.follow(chosen.filter((release) => needsInventory(standingNow(release))));
+      inventories.follow(chosen.filter((release) => needsInventory(listedStateNow(release))));
     const rows = [
       ...fleets.filter(({ namespace, name }) => `${namespace}/${name}`.includes(find)),
       ...chosen.map((release) => releaseRow(release, inventories.of(release), watched.now())),
@@ -47,7 +47,7 @@ export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: C
     const overview: Overview = {
       type: 'overview',
       total: releases.length + fleets.length,
-      counts: countOf([...fleets, ...releases.map(standingNow)].map(({ state }) => state)),
+      counts: countOf([...fleets, ...releases.map(listedStateNow)].map(({ state }) => state)),
       order,
       ...(dropped.length > 0 && { dropped }),
       rows: Object.fromEntries(changed.map((row) => [keyOf(row), row])),
@@ -69,7 +69,7 @@ export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: C
 
 function firstOfEach(releases: readonly Release[], limit: number): Release[] {
   const byState = Map.groupBy(releases, (release) =>
-    release.status?.allowedDrift === undefined ? standingNow(release).state : 'edited',
+    release.status?.allowedDrift === undefined ? listedStateNow(release).state : 'edited',
   );
   return [...byState.values()].flatMap((some) => some.slice(0, limit));
 }
@@ -78,12 +78,12 @@ function firstOfEach(releases: readonly Release[], limit: number): Release[] {
 function heldBy(releases: readonly Release[], now: Date): Map<string, string> {
   const holders = new Map<string, string>();
   const waits = ({ reason }: { reason?: string }): boolean => isCausedBy(reason, 'LowerWave');
-  const clusters = new Set(releases.filter((release) => waits(standingNow(release))).map(clusterOf));
+  const clusters = new Set(releases.filter((release) => waits(listedStateNow(release))).map(clusterOf));
   if (clusters.size === 0) return holders;
   const byCluster = Map.groupBy(releases, clusterOf);
   for (const cluster of clusters)
     for (const { release, verdict } of rankReleases(byCluster.get(cluster) ?? [], now)) {
-      if (verdict.gate === 'open' || !waits(standingNow(release))) continue;
+      if (verdict.gate === 'open' || !waits(listedStateNow(release))) continue;
       const { namespace = '', name } = release.metadata;
       const [first] = verdict.failing;
       const holder = keyOf({ kind: 'release', namespace, name: first?.name ?? '' });

@@ -1,9 +1,9 @@
 import type { HealthState } from '../../api/healthRules.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { Severity } from '../../engine/pods/podState.ts';
-import type { Standing, StateName } from '../../engine/summary/standing.ts';
+import type { ListedState, StateName } from '../../engine/summary/listedState.ts';
 import type { Version } from '../../engine/rollout/versions.ts';
-import type { Wish } from './wish.ts';
+import type { UserAction } from './userAction.ts';
 import type { ApplicationRow } from '../../api/set.ts';
 
 // What the server sends to the page. Times are RFC 3339, of the clock of the API server.
@@ -29,7 +29,7 @@ export interface Hello {
 }
 
 /** A line in the overview. */
-export interface Row extends Standing {
+export interface Row extends ListedState {
   kind: 'release' | 'fleet';
   namespace: string;
   name: string;
@@ -204,7 +204,7 @@ export interface Membership {
 /** An action that makes sense now. */
 export interface Offer {
   /** The command, without what the dialog asks for. */
-  wish: Wish;
+  wish: UserAction;
   label: string;
   /** What happens next. */
   next: string;
@@ -358,7 +358,7 @@ export type Message =
   | Gone;
 
 export interface ActionRequest {
-  wish: Wish;
+  wish: UserAction;
   /** Of the page that the dialog was opened on. */
   generation: string;
   /** Of the offer. */

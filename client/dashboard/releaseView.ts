@@ -22,7 +22,7 @@ import type {
 } from './protocol.ts';
 import { releaseRow, rollbackCauses, shortRevision } from './rows.ts';
 import type { Watched } from './watched.ts';
-import { withFlags } from './wish.ts';
+import { withFlags } from './userAction.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import { versionName } from '../text/versions.ts';
@@ -88,15 +88,15 @@ function elsewhere(report: WhyReport, cluster: string): WhyReport {
 }
 
 function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
-  const { number, applied, healthy, standing, gate, startedAt, completedAt } = wave;
-  const until = 'verdict' in standing ? standing.verdict.until : undefined;
+  const { number, applied, healthy, progress, gate, startedAt, completedAt } = wave;
+  const until = 'verdict' in progress ? progress.verdict.until : undefined;
   const limit = gate?.limitMs === undefined ? undefined : limitText(gate.limitMs);
   return {
     number,
     objects: wave.objects,
     applied,
     healthy: healthy ?? null,
-    state: standing.phase,
+    state: progress.phase,
     shown,
     ...defined({ startedAt, completedAt }),
     ...(gate && { gate: defined({ limit, until: timeOf(until) }) }),

@@ -1,5 +1,5 @@
 import type { Session } from '../session/session.ts';
-import { perform, readWish, refusal } from './actions.ts';
+import { perform, readUserAction, refusal } from './actions.ts';
 import { generationOf } from './fleetView.ts';
 import { fleetOffers, releaseOffers } from './offers.ts';
 import { overviewOf } from './overview.ts';
@@ -8,7 +8,7 @@ import { bodyOf, type Route, sendJson, InvalidRequest } from './http.ts';
 import { type Stream, Tab, type View } from './tab.ts';
 import { fleetOf, framed, releaseOf, setOf } from './views.ts';
 import type { Watched } from './watched.ts';
-import type { Wish } from './wish.ts';
+import type { UserAction } from './userAction.ts';
 import { podLines } from './waveObjects.ts';
 import { answerQuestion, type Question } from './questions.ts';
 import { readPlace, readValue, readObjectKey } from './request.ts';
@@ -98,7 +98,7 @@ async function act(
   { isReadOnly }: Pick<Hello, 'isReadOnly'>,
 ): Promise<ActionResult> {
   if (isReadOnly) return { ok: false, text: 'The dashboard was started with --read-only.' };
-  const wish = readWish(action.wish);
+  const wish = readUserAction(action.wish);
   const now = factsNow(watched, wish);
   if (now === undefined)
     return { ok: false, text: `${wish.namespace}/${wish.name} does not exist any more.` };
@@ -115,7 +115,7 @@ async function act(
 /** The controller writes the status all the time: only what makes the dialog wrong counts. */
 function factsNow(
   watched: Watched,
-  { verb, namespace, name }: Wish,
+  { verb, namespace, name }: UserAction,
 ): { generation: string; offers: Offer[] } | undefined {
   if (verb.startsWith('release ')) {
     const release = watched.release(namespace, name);

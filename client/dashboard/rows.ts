@@ -3,14 +3,14 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
 import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
-import { fleetStandingOf } from '../../engine/summary/fleetStanding.ts';
-import { type Standing, STATES, type StateName } from '../../engine/summary/standing.ts';
+import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
+import { type ListedState, STATES, type StateName } from '../../engine/summary/listedState.ts';
 import { driftIn } from '../../engine/status/conditions.ts';
 import { readWaveStrategy } from '../../engine/waves/clusterWave.ts';
 import { failingText } from '../lines/fleetWhy.ts';
 import { type WhyReport, whyReport } from '../why/whyReport.ts';
 import type { InventoryView } from '../session/inventory.ts';
-import { readinessOf, standingIn } from '../state/readiness.ts';
+import { readinessOf, listedStateIn } from '../state/readiness.ts';
 import { printable, shortDigest } from '../text/text.ts';
 import { nextLimit } from './limit.ts';
 import type { Row } from './protocol.ts';
@@ -23,14 +23,14 @@ const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */
 const IN_TROUBLE: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'Unknown', 'Waiting', 'Updating']);
 
-const standings = new WeakMap<Release, Standing>();
+const listedStates = new WeakMap<Release, ListedState>();
 
 /** What the Ready condition alone says. */
-export function standingNow(release: Release): Standing {
-  return standings.getOrInsertComputed(release, () => standingIn(release, readinessOf(release)));
+export function listedStateNow(release: Release): ListedState {
+  return listedStates.getOrInsertComputed(release, () => listedStateIn(release, readinessOf(release)));
 }
 
-export function needsInventory({ state }: Standing): boolean {
+export function needsInventory({ state }: ListedState): boolean {
   return IN_TROUBLE.has(state);
 }
 
@@ -39,12 +39,12 @@ export function releaseRow(release: Release, inventory: InventoryView | undefine
   const { namespace = '', name } = release.metadata;
   const report = whyReport(release, inventory ?? [], now);
   const { readiness, objects } = report;
-  const standing = standingNow(release);
+  const listed = listedStateNow(release);
   const [first] = objects;
   const [editedUntil] = (release.status?.allowedDrift ?? []).map((one) => one.until).sort();
   const { until, since = 0 } = nextLimit(report) ?? {};
   return {
-    ...standing,
+    ...listed,
     kind: 'release',
     namespace,
     name,
@@ -56,7 +56,7 @@ export function releaseRow(release: Release, inventory: InventoryView | undefine
     ...(until === undefined
       ? {}
       : { until: new Date(until).toISOString(), gateSince: new Date(since).toISOString() }),
-    ...causeOf(standing, report, first),
+    ...causeOf(listed, report, first),
   };
 }
 
@@ -81,7 +81,7 @@ export function rollbackCauses(release: Release): string[] {
 }
 
 function causeOf(
-  { state, reason }: Standing,
+  { state, reason }: ListedState,
   { readiness, release }: WhyReport,
   first: WhyReport['objects'][number] | undefined,
 ): { cause?: string } {
@@ -114,7 +114,7 @@ export function fleetRow(fleet: Fleet, rollout: FleetRollout | undefined): Row {
   const [first] = failing;
   const since = pause?.at ?? startedAt;
   return {
-    ...fleetStandingOf(fleet, rollout),
+    ...listedStateOfFleet(fleet, rollout),
     kind: 'fleet',
     namespace,
     name,

@@ -6,10 +6,10 @@ import type { Release } from '../../api/release.ts';
 import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
 import { culpritsOf, gridOf, originOf } from '../sets/read.ts';
 import { printable } from '../text/text.ts';
-import { STATES } from '../../engine/summary/standing.ts';
+import { STATES } from '../../engine/summary/listedState.ts';
 import { readyOf } from '../lines/setReady.ts';
 import type { ApplicationLine, SetGrid, Sets } from './protocol.ts';
-import { standingNow } from './rows.ts';
+import { listedStateNow } from './rows.ts';
 import { adviceFor, waysOut } from '../../engine/sets/waysOut.ts';
 
 const MAX = { rows: 50, columns: 12 };
@@ -29,7 +29,7 @@ function gridFor(set: ReleaseSet, releases: readonly Release[]): SetGrid {
   const { rows, columns } = gridOf({ set, releases });
   const culprits = culpritsOf(set);
   const needOf = (release: Release): number =>
-    culprits.has(release.metadata.name) ? -1 : ORDER.indexOf(standingNow(release).state);
+    culprits.has(release.metadata.name) ? -1 : ORDER.indexOf(listedStateNow(release).state);
   const neediest = <T>(all: readonly T[], most: number, ownOf: (one: T) => Release[]): T[] => {
     const needs = new Map(all.map((one) => [one, Math.min(...ownOf(one).map(needOf))]));
     const chosen = new Set(all.toSorted((a, b) => (needs.get(a) ?? 0) - (needs.get(b) ?? 0)).slice(0, most));
@@ -90,7 +90,7 @@ function cellOf(
   if (worst === undefined) return null;
   return {
     name: worst.metadata.name,
-    state: culprits.has(worst.metadata.name) ? 'Failed' : standingNow(worst).state,
+    state: culprits.has(worst.metadata.name) ? 'Failed' : listedStateNow(worst).state,
     version: printable(originOf(worst)),
     count: releases.length,
   };

@@ -21,9 +21,9 @@ import { ControllerWatch } from '../session/controllerWatch.ts';
 import { MAX_SHARDS } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 import { serverTime } from '../session/serverTime.ts';
-import type { StateName } from '../../engine/summary/standing.ts';
+import type { StateName } from '../../engine/summary/listedState.ts';
 import { releaseCondition } from '../state/readiness.ts';
-import { standingNow } from './rows.ts';
+import { listedStateNow } from './rows.ts';
 import { Mirror } from './mirror.ts';
 
 const BACKOFF = { baseMs: 500, maxMs: 3_000 };
@@ -153,7 +153,7 @@ export class Watched {
   /** UIDs of the Releases that have failed. There may be thousands of others, so it is kept until one changes. */
   ailing(): ReadonlySet<string | undefined> {
     const isAiling = (release: Release): boolean =>
-      releaseCondition(release, 'Ready')?.status === 'False' && AILING.has(standingNow(release).state);
+      releaseCondition(release, 'Ready')?.status === 'False' && AILING.has(listedStateNow(release).state);
     return (this.#ailing ??= new Set(
       this.#releases
         .list()

@@ -36,7 +36,7 @@ export async function readWaveObjects(
   const byWave = Map.groupBy(current, ({ wave }) => wave);
   const rank = ({ state, hasPods }: WaveObject): number =>
     ORDER.includes(state) ? ORDER.indexOf(state) : hasPods ? 3 : 4;
-  return ({ number, standing: { phase }, healthy }) =>
+  return ({ number, progress: { phase }, healthy }) =>
     (byWave.get(number) ?? [])
       .map((entry): WaveObject => {
         const { key, health } = observedOf(entry, renderRef);

@@ -108,7 +108,7 @@ export function changesIn(
   });
 }
 
-type Verdict = Omit<ObjectChange, 'key'>;
+type ChangeVerdict = Omit<ObjectChange, 'key'>;
 
 interface Before {
   release: Release;
@@ -120,7 +120,7 @@ interface Before {
 function asChange(
   { key, action, error, isLeftToOthers, before, after }: ObjectPreview,
   { release, own, other }: Before,
-): Verdict {
+): ChangeVerdict {
   const live = own ?? other;
   if (live instanceof ApiError) return { action: 'unknown', remark: whyUnread(live) };
   if (action === 'create') return { action };
@@ -141,7 +141,7 @@ function asChange(
   return { action: 'change', remark: right && `not tested, since you may not ${rightText(right)}` };
 }
 
-function asDeletion({ action, remarks: [remark], error, isForNow = false }: ObjectPreview): Verdict {
+function asDeletion({ action, remarks: [remark], error, isForNow = false }: ObjectPreview): ChangeVerdict {
   // This is the Namespace of `createNamespace`.
   if (action === 'create') return { action };
   if (error?.cause instanceof ApiError)

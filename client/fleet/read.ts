@@ -15,7 +15,7 @@ export interface FleetState {
   /** The members of the rollout, with their waves. */
   members: readonly (FleetWaveMember & { wave: number })[];
   /** Why no controller is behind the status, if that is known. */
-  silence?: string | undefined;
+  whyStale?: string | undefined;
 }
 
 /** @throws the same errors as getNamed */

@@ -4,10 +4,10 @@ import type { Release } from '../../api/release.ts';
 import { endedAs } from '../../api/syncResult.ts';
 import { isWaitOutdated } from '../../engine/prune/wayBack.ts';
 import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
-import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
 import { failsCommand } from '../../engine/summary/reasons.ts';
 import { readinessOf, reasonOf, releaseCondition } from '../state/readiness.ts';
+import { rollsBack } from '../../engine/objects/policy.ts';
 
 /** How far the controller is with what a command has written. */
 export type SyncState =

@@ -6,7 +6,7 @@ import {
   judgeClusterWave,
   newRenderOf,
   readWaveStrategy,
-  waveStandingOf,
+  clusterWaveStatusOf,
 } from '../../engine/waves/clusterWave.ts';
 
 /** A Release with its place among the Releases of the same cluster. */
@@ -18,11 +18,11 @@ export interface RankedRelease {
 
 /** Sorts the Releases of one cluster by wave and finds for each one which others block it. */
 export function rankReleases(releases: readonly Release[], now: Date): RankedRelease[] {
-  const standings = releases.flatMap((release) => waveStandingOf(release) ?? []);
+  const waveStatuses = releases.flatMap((release) => clusterWaveStatusOf(release) ?? []);
   return releases
     .map((release): RankedRelease => {
       const place = { ...readWaveStrategy(release), ...newRenderOf(release.spec, release.status ?? {}) };
-      return { release, place, verdict: judgeClusterWave(place, standings, now.getTime()) };
+      return { release, place, verdict: judgeClusterWave(place, waveStatuses, now.getTime()) };
     })
     .sort((a, b) => a.place.wave - b.place.wave || (rankedName(a) < rankedName(b) ? -1 : 1));
 }

@@ -3,8 +3,10 @@ import { DEFAULTS } from '../../api/limits.ts';
 import type { Release, RolloutStatus } from '../../api/release.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { shortDigest } from '../text/text.ts';
-import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
+import { rollbackTarget } from '../../engine/rollout/rollout.ts';
 import { awaitsHealth } from '../../engine/summary/reasons.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
+import { rollsBack } from '../../engine/objects/policy.ts';
 
 /** Times are in milliseconds since the epoch. */
 export interface TimeLimit {
@@ -39,6 +41,6 @@ export function thenText({ spec, status = {} }: Release, { renderRef }: RolloutS
 }
 
 export function deadlineOf(release: Release, { startedAt }: RolloutStatus): number | undefined {
-  const limit = deadlineMsOf(release);
+  const limit = policyOf(release).deadlineMs;
   return limit === undefined ? undefined : Date.parse(startedAt) + limit;
 }

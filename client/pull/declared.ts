@@ -21,7 +21,7 @@ export interface Declared {
   release: Release;
   set?: ReleaseSet;
   /** The file, the sets and the parents that it comes from, such as `Release apps/all`, and its own key. */
-  makers: readonly string[];
+  creators: readonly string[];
 }
 
 export interface Declarations {
@@ -31,7 +31,7 @@ export interface Declarations {
   others: Map<string, KubeObject>;
   /** Why a file, a set or a spec gives no Releases, by its path or `namespace/name`. */
   problems: Map<string, string>;
-  /** The makers whose Releases are not known. */
+  /** The creators whose Releases are not known. */
   failed: Set<string>;
   /** The files that declare an object, or that a Release reads. */
   used: Set<string>;
@@ -83,7 +83,7 @@ export async function declarationsOf(around: Surroundings): Promise<Record<Side,
     ]);
   const [was, would] = [declaredIn(base, before), declaredIn(head, after)];
   // A parent that fails deletes nothing.
-  const isBroken = [...would.failed].some((maker) => !was.failed.has(maker));
+  const isBroken = [...would.failed].some((creator) => !was.failed.has(creator));
   return {
     base: { ...was, used: used(base) },
     head: { ...(isBroken ? would : declaredIn(withoutDropped(head, base), after)), used: used(head) },
@@ -163,14 +163,14 @@ function withoutRendered(all: readonly Walked[]): Outcome[] {
 
 async function outcomesOf(
   { object, file, set }: Found & Pick<Declared, 'set'>,
-  makers: readonly string[],
+  creators: readonly string[],
   walk: Walk,
 ): Promise<Outcome[]> {
   const [name, key] = [nameOf(object), storeKey(object)];
-  if (makers.includes(name) || makers.length > MAX_DEPTH) return [];
+  if (creators.includes(name) || creators.length > MAX_DEPTH) return [];
   const below = async (made: readonly Parameters<typeof outcomesOf>[0][]): Promise<Outcome[]> => {
     const next = { ...walk, check: checkOf(made) };
-    return (await Promise.all(made.map((one) => outcomesOf(one, [...makers, name], next)))).flat();
+    return (await Promise.all(made.map((one) => outcomesOf(one, [...creators, name], next)))).flat();
   };
   if (object.kind === 'ReleaseSet') {
     try {
@@ -189,7 +189,7 @@ async function outcomesOf(
       ? []
       : [{ failed: key, problem: [`${name} in ${file}`, problems.join('\n')] }];
   const release = object as Release;
-  const own = { declared: { release, makers: [...makers, key], ...(set && { set }) }, file };
+  const own = { declared: { release, creators: [...creators, key], ...(set && { set }) }, file };
   const made = await madeBy(release, walk.side, walk);
   if (made instanceof Error) return [own, { failed: name }];
   const isPruned = release.spec.syncPolicy?.prune?.orphaned === true;

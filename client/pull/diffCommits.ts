@@ -61,7 +61,7 @@ export async function diffCommits(request: DiffRequest): Promise<CommitsDiff> {
     const { base, head } = await declarationsOf(around);
     // The Releases of a file, a set or a parent that fails are not deleted.
     const keys = [...new Set([...head.releases.keys(), ...base.releases.keys()])].filter(
-      (key) => base.releases.get(key)?.makers.some((maker) => head.failed.has(maker)) !== true,
+      (key) => base.releases.get(key)?.creators.some((creator) => head.failed.has(creator)) !== true,
     );
     const pairs = await Promise.all(keys.sort().map((key) => pairOf(key, { base, head }, around)));
     const affected = pairs.filter((pair) => pair !== undefined);

@@ -61,7 +61,7 @@ export async function manifestsFor(
   );
   const blind = async (of = release, isForNotes = false): Promise<{ texts: readonly TextFile[] }> => {
     const others = maskedInput({ files, archives, parts }, input);
-    const { texts } = await runPipeline(of, others, { ...context, blind: made.occasion, isForNotes });
+    const { texts } = await runPipeline(of, others, { ...context, blind: made.helmAction, isForNotes });
     return { texts };
   };
   const notes: ChartTexts['notes'] = async (secrets) => {

@@ -9,7 +9,7 @@ import type { ChartContext } from '../../source/chart/build.ts';
 import { chartSteps } from '../../source/chart/steps.ts';
 import { build } from '../../source/pipeline/build.ts';
 import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
-import type { Occasion } from '../../engine/objects/kubeObject.ts';
+import type { HelmAction } from '../../engine/objects/kubeObject.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
 import { type Budget, budgetOf, withBudget } from '../../source/programs/budget.ts';
 import { usageProblem } from '../base/problem.ts';
@@ -44,7 +44,7 @@ export async function runPipeline(
 ): Promise<{
   texts: TextFile[];
   notes: string[];
-  occasion: Occasion;
+  helmAction: HelmAction;
   decrypted: string[];
   missingTypes: string[];
   about: About | undefined;
@@ -75,7 +75,7 @@ export async function runPipeline(
       about: chart?.about,
       notes: chart?.notes ?? [],
       missingTypes: chart?.missingTypes ?? [],
-      occasion: chart?.render ?? { revision: 1 },
+      helmAction: chart?.render ?? { revision: 1 },
     };
   });
 }

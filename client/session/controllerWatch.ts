@@ -2,13 +2,13 @@ import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
 import type { Warn } from '../base/problem.ts';
-import { leaseOf, lifetimeMs, type Reconciled, silenceOf, withoutController } from '../state/liveness.ts';
+import { leaseOf, lifetimeMs, type Reconciled, whyStaleOf, withoutController } from '../state/liveness.ts';
 import {
   type Liveness,
   splitLeaseName,
   readLiveness,
-  silenceFor,
-  warnOfSilence,
+  whyStaleFor,
+  warnOfStale,
   warnOfUnreadable,
 } from './controllers.ts';
 import type { Session } from './session.ts';
@@ -62,25 +62,25 @@ export class ControllerWatch {
   shown<T extends Reconciled>(object: T): T {
     if (object.status?.local !== undefined)
       return this.#local.shown(object as Reconciled as Release) as Reconciled as T;
-    const silence = this.silenceOf(object);
-    if (silence === undefined) return object;
-    if (!this.#shown.has(object)) this.#shown.set(object, withoutController(object, silence));
+    const whyStale = this.whyStaleOf(object);
+    if (whyStale === undefined) return object;
+    if (!this.#shown.has(object)) this.#shown.set(object, withoutController(object, whyStale));
     return this.#shown.get(object) as T;
   }
 
   /** Why no controller is behind the status of an object; undefined if one is, or if you may not know. */
-  silenceOf(object: Reconciled): string | undefined {
+  whyStaleOf(object: Reconciled): string | undefined {
     const id = leaseOf(object);
     if (id === undefined) return undefined;
     const liveness = this.#known.get(id);
     if (liveness === undefined) void this.#read(id);
-    return liveness === undefined ? NOT_READ : silenceFor(object, liveness);
+    return liveness === undefined ? NOT_READ : whyStaleFor(object, liveness);
   }
 
   /** The last report, if all controllers that are known have stopped. */
   silentSince(): string | undefined {
     const known = [...this.#known.values()].filter(({ lease }) => lease !== undefined);
-    if (known.some(({ silence }) => silence === undefined)) return undefined;
+    if (known.some(({ whyStale }) => whyStale === undefined)) return undefined;
     return known
       .flatMap(({ lease }) => lease?.spec?.renewTime ?? [])
       .sort()
@@ -121,32 +121,32 @@ export class ControllerWatch {
         // Later, it may be an API server that starts: it rejects everything for a moment.
         if (!isForbidden(error) || leases.hasSynced) return;
         warnOfUnreadable(id, error, warn);
-        this.#set(id, { silence: this.#known.get(id)?.silence, isForbidden: true });
+        this.#set(id, { whyStale: this.#known.get(id)?.whyStale, isForbidden: true });
         refused.abort(error);
       },
     });
     const renewed = (lease: Lease): void => {
       if (lease.spec?.renewTime === this.#known.get(id)?.lease?.spec?.renewTime) return;
       const validMs = lifetimeMs(lease);
-      this.#set(id, { lease, validMs, silence: validMs > 0 ? undefined : silenceOf(id, lease) });
+      this.#set(id, { lease, validMs, whyStale: validMs > 0 ? undefined : whyStaleOf(id, lease) });
     };
-    const deleted = (): void => this.#set(id, { silence: silenceOf(id, undefined) });
+    const deleted = (): void => this.#set(id, { whyStale: whyStaleOf(id, undefined) });
     leases.addHandler({ onAdd: renewed, onUpdate: renewed, onDelete: deleted });
     await leases.run(AbortSignal.any([signal, refused.signal]));
   }
 
   #set(id: string, liveness: Liveness): void {
-    const { lease, silence, validMs = 0 } = liveness;
+    const { lease, whyStale, validMs = 0 } = liveness;
     const before = this.#known.get(id);
     this.#known.set(id, liveness);
     clearTimeout(this.#expiries.get(id));
     // No event reports that a controller is silent.
     if (lease !== undefined && validMs > 0) {
-      const expire = (): void => this.#set(id, { lease, silence: silenceOf(id, lease) });
+      const expire = (): void => this.#set(id, { lease, whyStale: whyStaleOf(id, lease) });
       this.#expiries.set(id, setTimeout(expire, validMs).unref());
     }
-    if (before !== undefined && before.silence === silence) return;
-    if (lease !== undefined && silence !== undefined) warnOfSilence(silence, this.#options.warn);
+    if (before !== undefined && before.whyStale === whyStale) return;
+    if (lease !== undefined && whyStale !== undefined) warnOfStale(whyStale, this.#options.warn);
     this.#shown = new WeakMap();
     this.version += 1;
     this.#options.changed();

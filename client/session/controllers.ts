@@ -2,7 +2,7 @@ import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import { resourcePath } from '../../kube/resource.ts';
 import { isForbidden, isNotFound, KubeError } from '../../kube/transport/errors.ts';
 import type { Warn } from '../base/problem.ts';
-import { leaseOf, type Reconciled, remainingMs, silenceOf, withoutController } from '../state/liveness.ts';
+import { leaseOf, type Reconciled, remainingMs, whyStaleOf, withoutController } from '../state/liveness.ts';
 import { printable } from '../text/text.ts';
 import type { Session } from './session.ts';
 import type { Release } from '../../api/release.ts';
@@ -10,7 +10,7 @@ import type { Release } from '../../api/release.ts';
 /** What is known about the controller that holds a Lease. */
 export interface Liveness {
   /** Why no controller is behind the statuses that name the Lease; undefined if one is, or if you may not know. */
-  silence: string | undefined;
+  whyStale: string | undefined;
   /** Undefined if the Lease does not exist or cannot be read. */
   lease?: Lease;
   /** For how long the Lease is still valid (ms). */
@@ -32,12 +32,12 @@ export async function readLiveness({ transport }: Session, id: string, warn: War
     const { body, headers } = await transport.request({ method: 'GET', path });
     const lease = body as Lease;
     const validMs = remainingMs(lease, Date.parse([headers['date']].flat()[0] ?? '') || Date.now());
-    return { lease, validMs, silence: validMs > 0 ? undefined : silenceOf(id, lease) };
+    return { lease, validMs, whyStale: validMs > 0 ? undefined : whyStaleOf(id, lease) };
   } catch (error) {
-    if (isNotFound(error)) return { silence: silenceOf(id, undefined) };
+    if (isNotFound(error)) return { whyStale: whyStaleOf(id, undefined) };
     if (!(error instanceof KubeError)) throw error;
     warnOfUnreadable(id, error, warn);
-    return { silence: undefined, isForbidden: isForbidden(error) };
+    return { whyStale: undefined, isForbidden: isForbidden(error) };
   }
 }
 
@@ -48,9 +48,9 @@ export function warnOfUnreadable(id: string, error: Error, warn: Warn): void {
 }
 
 /** Why no controller is behind the status of an object, by what is known about its Lease. */
-export function silenceFor(object: Reconciled, { silence, lease }: Liveness): string | undefined {
+export function whyStaleFor(object: Reconciled, { whyStale, lease }: Liveness): string | undefined {
   // A status that names no Lease may be from a controller with another one.
-  return lease === undefined && object.status?.lease === undefined ? undefined : silence;
+  return lease === undefined && object.status?.lease === undefined ? undefined : whyStale;
 }
 
 /**
@@ -83,14 +83,14 @@ export async function asShown<T extends readonly Reconciled[]>(
   const known = new Map(
     await Promise.all(ids.map(async (id) => [id, await readLiveness(session, id, warn)] as const)),
   );
-  const silences = objects.map((object) => {
+  const reasons = objects.map((object) => {
     const liveness = known.get(leaseOf(object) ?? '');
-    return liveness && silenceFor(object, liveness);
+    return liveness && whyStaleFor(object, liveness);
   });
-  for (const silence of new Set(silences)) if (silence !== undefined) warnOfSilence(silence, warn);
-  return objects.map((object, index) => withoutController(object, silences[index])) as unknown as T;
+  for (const whyStale of new Set(reasons)) if (whyStale !== undefined) warnOfStale(whyStale, warn);
+  return objects.map((object, index) => withoutController(object, reasons[index])) as unknown as T;
 }
 
-export function warnOfSilence(silence: string, warn: Warn): void {
-  warn(`Warning: ${printable(silence)}. To find the cause: kubectl convoy doctor`);
+export function warnOfStale(whyStale: string, warn: Warn): void {
+  warn(`Warning: ${printable(whyStale)}. To find the cause: kubectl convoy doctor`);
 }

@@ -8,7 +8,7 @@ import { pause, systemClock } from '../../runtime/time/clock.ts';
 /** Changes of objects come in groups (ms). */
 const SETTLE_MS = 300;
 
-interface Known {
+interface KnownRelease {
   release: Release;
   shown: Release | undefined;
   /** Set while an assessment is due or running. */
@@ -21,7 +21,7 @@ export class LocalReleases {
   readonly #session: Session;
   readonly #options: { changed: () => void; signal: AbortSignal };
   /** By UID. */
-  readonly #known = new Map<string | undefined, Known>();
+  readonly #known = new Map<string | undefined, KnownRelease>();
   readonly #watches = new Map<string, Promise<void>>();
   #health: Promise<HealthNow> | undefined;
 
@@ -46,7 +46,7 @@ export class LocalReleases {
     await Promise.all(this.#watches.values());
   }
 
-  #follow(release: Release): Known {
+  #follow(release: Release): KnownRelease {
     const before = this.#known.get(release.metadata.uid);
     if (before?.release === release) return before;
     const known = before ?? { release, shown: undefined, assessing: undefined, isOutdated: false };
@@ -56,7 +56,7 @@ export class LocalReleases {
     return known;
   }
 
-  #refresh(known: Known): void {
+  #refresh(known: KnownRelease): void {
     known.isOutdated = true;
     known.assessing ??= this.#assess(known).finally(() => {
       known.assessing = undefined;
@@ -64,7 +64,7 @@ export class LocalReleases {
     });
   }
 
-  async #assess(known: Known): Promise<void> {
+  async #assess(known: KnownRelease): Promise<void> {
     this.#health ??= import('./healthNow.ts').then((module) => new module.HealthNow(this.#session));
     if (known.shown !== undefined) await pause(systemClock, SETTLE_MS, this.#options.signal);
     if (this.#options.signal.aborted) return;
@@ -75,7 +75,7 @@ export class LocalReleases {
     this.#options.changed();
   }
 
-  #watch(known: Known, { type, scope }: TypeScope): void {
+  #watch(known: KnownRelease, { type, scope }: TypeScope): void {
     const id = JSON.stringify([known.release.metadata.uid, type.group, type.kind, scope]);
     if (this.#watches.has(id)) return;
     const refresh = (): void => this.#refresh(known);

@@ -39,7 +39,7 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
   const latest = await withReader(session, set, clusters, (reader) => expandSet(set, reader));
   const { items } = await client.listAll<Release>(RESOURCES.Release, { namespace });
   const releases = new Map(items.map((release) => [release.metadata.name, release]));
-  const { conflicts, scene } = decideSet({
+  const { conflicts, facts } = decideSet({
     set,
     latest,
     releases,
@@ -47,8 +47,8 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
     revisions: new Map(),
     now: new Date(),
   });
-  const { orphans } = scene;
-  const accounts = new Set([...scene.live.values()].map((one) => accountFor(scene, one)));
+  const { orphans } = facts;
+  const accounts = new Set([...facts.live.values()].map((one) => accountFor(facts, one)));
   const names = [...latest.releases.keys()].sort();
   const created = names.filter((name) => !releases.has(name));
   const changed = names
@@ -61,7 +61,7 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
     // Neither a new set nor a new account has a rollout.
     ...created
       .flatMap((name) => latest.releases.get(name) ?? [])
-      .filter((one) => accounts.has(accountFor(scene, one))),
+      .filter((one) => accounts.has(accountFor(facts, one))),
     ...pruned,
   ];
   return {

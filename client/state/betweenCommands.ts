@@ -2,7 +2,7 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import { summarise } from '../../engine/health/assessment.ts';
-import { summaryOf } from '../../engine/summary/standing.ts';
+import { summaryOf } from '../../engine/summary/listedState.ts';
 import { nameUnhealthy } from '../../engine/waves/gate.ts';
 import { ofRecord } from '../../engine/waves/health.ts';
 import { releaseCondition } from './readiness.ts';

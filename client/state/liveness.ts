@@ -46,7 +46,7 @@ function renewedAt(lease: Lease): number {
 }
 
 /** Says that nobody holds a Lease. @param lease undefined if it does not exist */
-export function silenceOf(id: string, lease: Lease | undefined): string {
+export function whyStaleOf(id: string, lease: Lease | undefined): string {
   const at = lease === undefined ? 0 : renewedAt(lease);
   const since = new Date(at).toISOString().replace(/\.\d+Z$/, 'Z');
   const what =
@@ -54,13 +54,13 @@ export function silenceOf(id: string, lease: Lease | undefined): string {
   return `no controller runs, so the status may be old: the Lease ${id} ${what}`;
 }
 
-/** The object with Unknown in place of each True. @param silence why no controller is behind it; undefined if one is */
-export function withoutController<T extends Reconciled>(object: T, silence: string | undefined): T {
+/** The object with Unknown in place of each True. @param whyStale why no controller is behind it; undefined if one is */
+export function withoutController<T extends Reconciled>(object: T, whyStale: string | undefined): T {
   const { status } = object;
-  if (silence === undefined || status?.conditions === undefined) return object;
+  if (whyStale === undefined || status?.conditions === undefined) return object;
   const conditions = status.conditions.map((condition) => {
     if (condition.status !== 'True') return condition;
-    const why = condition.type === 'Ready' ? { reason: NO_CONTROLLER, message: silence } : {};
+    const why = condition.type === 'Ready' ? { reason: NO_CONTROLLER, message: whyStale } : {};
     return { ...condition, ...why, status: 'Unknown' };
   });
   return { ...object, status: { ...status, conditions } };

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../api/cluster.ts';
 import type { ConditionType, ReadyReason } from '../../api/conditions.ts';
 import type { Condition, Release } from '../../api/release.ts';
-import { detailsIn, isOver, type Standing, standingOf } from '../../engine/summary/standing.ts';
+import { detailsIn, isOver, type ListedState, listedStateOf } from '../../engine/summary/listedState.ts';
 import { sentence } from '../../api/text.ts';
 import type { Tone } from '../text/text.ts';
 import { hasNoController } from './liveness.ts';
@@ -51,7 +51,7 @@ export function readinessOf(release: Release): Readiness {
   const ready = currentReady(release, 'Release');
   if (typeof ready === 'string') return unknownReadiness(ready);
   const { status, reason, message: text } = ready;
-  const { summary } = standingOf(release, { reason: reason as ReadyReason, message: text });
+  const { summary } = listedStateOf(release, { reason: reason as ReadyReason, message: text });
   const message = detailsIn(text) || text;
   return { status, reason, summary, message, since: sinceOf(release, ready), tone: toneOf(ready) };
 }
@@ -76,8 +76,8 @@ function sinceOf({ metadata, status = {} }: Release, ready: Condition): string {
 }
 
 /** The state of a Release, and the sentence about it. */
-export function standingIn(release: Release, { reason, summary }: Readiness): Standing {
-  if (reason !== '-') return standingOf(release, { reason: reason as ReadyReason, message: summary });
+export function listedStateIn(release: Release, { reason, summary }: Readiness): ListedState {
+  if (reason !== '-') return listedStateOf(release, { reason: reason as ReadyReason, message: summary });
   return { state: 'Unknown', summary: sentence(summary) };
 }
 

@@ -14,7 +14,7 @@ import { releaseCondition, readinessOf } from './readiness.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
 
 /** The progress of a wave. Times are in milliseconds since the epoch. */
-export type WaveStanding =
+export type WavePhase =
   /** Applied, and healthy if health is assessed. */
   | { phase: 'done' }
   /** Applied, but not all objects are healthy. */
@@ -43,7 +43,7 @@ export interface WaveState {
   gate: Gate | undefined;
   /** The wave that must be healthy first; undefined for the first wave. */
   after: number | undefined;
-  standing: WaveStanding;
+  progress: WavePhase;
 }
 
 /**
@@ -90,7 +90,7 @@ function withoutObjects(release: Release): WaveState[] {
       health: healthy,
       gate: undefined,
       after: all[index - 1]?.number,
-      standing:
+      progress:
         completedAt === undefined
           ? { phase: 'due', reason: stopOf(release) }
           : { phase: isAssessed && healthy !== true ? 'applied' : 'done' },
@@ -162,7 +162,7 @@ function waveState(wave: Wave, previous: Wave | undefined, context: GateContext)
     completedAt: status?.completedAt,
     gate,
     after: previous?.number,
-    standing: standingOf({ objects, status, health, gate }, previous, context),
+    progress: progressOf({ objects, status, health, gate }, previous, context),
   };
 }
 
@@ -170,7 +170,7 @@ function gatePart({ strategy = DEFAULT_SYNC_STRATEGY, timeout }: InventoryEntry)
   return { strategy, timeoutMs: parsePositiveDuration(timeout ?? DEFAULT_SYNC_TIMEOUT) ?? 0 };
 }
 
-function standingOf(
+function progressOf(
   wave: {
     objects: readonly ObservedObject[];
     status: WaveProgress | undefined;
@@ -179,10 +179,10 @@ function standingOf(
   },
   previous: Wave | undefined,
   context: GateContext,
-): WaveStanding {
+): WavePhase {
   const { renderRef, statuses, stoppedBy, now } = context;
-  const standing: WaveStanding = { phase: context.isAssessed && wave.health !== true ? 'applied' : 'done' };
-  if (context.isRolledBack) return standing;
+  const progress: WavePhase = { phase: context.isAssessed && wave.health !== true ? 'applied' : 'done' };
+  if (context.isRolledBack) return progress;
   const before = previous === undefined ? undefined : statuses.get(previous.number);
   if (previous !== undefined && before === undefined) return { phase: 'behind' };
   const verdict = judgeGate(wave.gate, appliedWave(previous, before, renderRef), {
@@ -191,7 +191,7 @@ function standingOf(
   });
   if (verdict.gate !== 'open') return { phase: verdict.gate === 'failed' ? 'failed' : 'waits', verdict };
   if (wave.status?.completedAt === undefined) return { phase: 'due', reason: stoppedBy };
-  return standing;
+  return progress;
 }
 
 function appliedWave(

@@ -5,7 +5,6 @@ import type { Release } from '../../api/release.ts';
 import { NOT_THERE } from '../../engine/health/assessment.ts';
 import type { PodGroup } from '../../engine/pods/podGroups.ts';
 import { NOT_READY, RESTARTING } from '../../engine/pods/podState.ts';
-import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { pruneWarnings } from '../../engine/status/warnings.ts';
 import { type ObservedObject, onWaveFailure, type WaveFailure } from '../../engine/waves/gate.ts';
 import type { PodsView } from '../pods/readPods.ts';
@@ -19,6 +18,7 @@ import {
   waveStates,
 } from '../state/waveStates.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
+import { rollsBack } from '../../engine/objects/policy.ts';
 
 /** Whether the object does not exist on the cluster: `kubectl describe` would fail, and the status says why it is missing. */
 export function isMissing({ health }: WhyObject): boolean {
@@ -110,9 +110,9 @@ function gateOf({ spec, status = {} }: Release, waves: readonly WaveState[]): Wh
   const rollback = spec.failurePolicy && (spec.failurePolicy.rollback ?? DEFAULTS.rollback);
   const pinned = spec.pin !== undefined;
   const canRollBack = lastHealthy !== undefined && lastHealthy.renderRef !== lastAttempted?.renderRef;
-  for (const { number, after, gate, standing } of waves) {
-    if ((standing.phase !== 'waits' && standing.phase !== 'failed') || after === undefined) continue;
-    const { verdict } = standing;
+  for (const { number, after, gate, progress } of waves) {
+    if ((progress.phase !== 'waits' && progress.phase !== 'failed') || after === undefined) continue;
+    const { verdict } = progress;
     const onFailure = onWaveFailure(rollback, { pinned, canRollBack });
     const goesBack = rollsBack(rollback) && canRollBack && !pinned;
     return { wave: number, after, verdict, limitMs: gate?.limitMs, onFailure, goesBack };

@@ -2,7 +2,7 @@ import type { ReadyReason } from '../../api/conditions.ts';
 import type { HealthCounts, Release } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
-import { standingOf } from '../../engine/summary/standing.ts';
+import { listedStateOf } from '../../engine/summary/listedState.ts';
 import type { Instruments, Row } from '../../runtime/program/instruments.ts';
 
 const HEALTH = {
@@ -64,7 +64,7 @@ function healthRows(releases: readonly Release[]): Row[] {
 function notReadyRows(release: Release): Row[] {
   const ready = conditionOf(release.status?.conditions, 'Ready');
   if (ready === undefined || ready.status === 'True') return [];
-  const { state } = standingOf(release, { reason: ready.reason as ReadyReason, message: '' });
+  const { state } = listedStateOf(release, { reason: ready.reason as ReadyReason, message: '' });
   const { namespace = '', name } = release.metadata;
   return [[{ namespace, release: name, state, reason: ready.reason }, 1]];
 }

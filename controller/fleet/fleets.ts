@@ -20,7 +20,7 @@ import { syncCheckpoint } from './checkpoint.ts';
 import { MemberExpressions } from './expressions.ts';
 import { MemberRules } from './memberRules.ts';
 import { conflictOf, membersOf } from './members.ts';
-import { isWaiting, type Known, learn, nothingKnown, refusalOf } from './known.ts';
+import { isWaiting, type KnownFleet, learn, nothingKnown, refusalOf } from './known.ts';
 import { Notifier } from '../base/notifier.ts';
 import { type SetsOfFleets, setViewOf } from './ofSet.ts';
 import { OwnWrites } from './ownWrites.ts';
@@ -32,7 +32,7 @@ import type { Promoting } from '../../engine/fleet/members/promotion.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Samples } from './samples.ts';
 import { signalValues } from './values.ts';
-import { asLastSeen, awaitHealth, subjectsOf, type Witnesses, witnessesOf } from './currentHealth.ts';
+import { asLastSeen, awaitHealth, subjectsOf, type HealthSources, healthSourcesOf } from './currentHealth.ts';
 import { makeWrites, MEMBER } from './writer.ts';
 import type { PrometheusServer } from './prometheus.ts';
 
@@ -84,7 +84,7 @@ export class Fleets {
   readonly #queries: Queries;
   readonly #rules: MemberRules;
   readonly #announcer: Announcer;
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, KnownFleet>();
 
   constructor(services: Services, options: FleetsOptions) {
     this.#services = services;
@@ -209,32 +209,20 @@ export class Fleets {
     },
   };
 
+  /** One tick: see, decide, write. It is postponed while a step would work from something outdated. */
   async #reconcile(fleet: Fleet, { key, signal }: Turn): Promise<Requeue> {
     const known = this.#knownOf(key, fleet);
-    const [{ lastMs }, { subjects: fresh }] = [known, known.freshness];
-    const isCurrent = this.#hasLists() && known.written.areSeen;
-    const written =
-      isCurrent && (await syncCheckpoint(this.#services.home.client, fleet, this.#records.rolloutOf(fleet)));
-    if (written) {
-      known.written.wrote(written);
-      known.isBusy = true;
-      return { isPostponed: true, requeueAfterMs: APART_MS };
-    }
-    const source = isCurrent ? await this.#sources.of(fleet) : undefined;
-    const seen =
-      source &&
-      ('reason' in source
-        ? { members: [], obstacle: source }
-        : await this.#see(fleet, known, source, signal));
+    const before = { lastMs: known.lastMs, fresh: known.freshness.subjects };
+    const seen = await this.#observe(fleet, known, signal);
     if (seen === undefined) return { isPostponed: true, requeueAfterMs: APART_MS };
+
     const decision = this.#tick(fleet, known, seen);
-    const witnesses = decision.isFinal === true ? this.#witnessesOf(fleet, known) : undefined;
-    if (witnesses !== undefined && [...subjectsOf(witnesses)].some((one) => !fresh.has(one))) {
+    if (decision.isFinal === true && this.#beginsToRefresh(fleet, known, before.fresh, signal)) {
       // The next tick decides again, and counts the time of this one.
-      known.lastMs = lastMs;
-      known.freshness.renew(subjectsOf(witnesses), () => this.#catchUp(witnesses, signal));
+      known.lastMs = before.lastMs;
       return { isPostponed: true };
     }
+
     await this.#write(fleet, known, decision);
     const ms = Math.min(
       this.#nextTickMs(key, known),
@@ -243,16 +231,49 @@ export class Fleets {
     return ms === Infinity ? {} : { requeueAfterMs: ms };
   }
 
-  #witnessesOf(fleet: Fleet, own: Known): Witnesses {
+  /** @returns undefined while the watches do not show the last writes, or not all is known about the members */
+  async #observe(fleet: Fleet, known: KnownFleet, signal: AbortSignal): Promise<Seen | undefined> {
+    if (!this.#hasLists() || !known.written.areSeen) return undefined;
+    const written = await syncCheckpoint(this.#services.home.client, fleet, this.#records.rolloutOf(fleet));
+    if (written) {
+      known.written.wrote(written);
+      known.isBusy = true;
+      return undefined;
+    }
+    const source = await this.#sources.of(fleet);
+    if (source === undefined) return undefined;
+    return 'reason' in source
+      ? { members: [], obstacle: source }
+      : await this.#see(fleet, known, source, signal);
+  }
+
+  /**
+   * A decision that cannot be taken back needs health that was up to date when the tick began.
+   * @returns true if that is not so. The watches then catch up, and wake the Fleet
+   */
+  #beginsToRefresh(
+    fleet: Fleet,
+    known: KnownFleet,
+    fresh: ReadonlySet<string>,
+    signal: AbortSignal,
+  ): boolean {
+    const sources = this.#healthSourcesOf(fleet, known);
+    const subjects = subjectsOf(sources);
+    if ([...subjects].every((one) => fresh.has(one))) return false;
+    known.freshness.renew(subjects, () => this.#catchUp(sources, signal));
+    return true;
+  }
+
+  #healthSourcesOf(fleet: Fleet, own: KnownFleet): HealthSources {
     const required = (fleet.spec.requires ?? []).flatMap(
       ({ fleet: name = '' }) => this.#known.get(storeKey({ ...fleet.metadata, name })) ?? [],
     );
-    return witnessesOf(this.#records.rolloutOf(fleet), own, required);
+    return healthSourcesOf(this.#records.rolloutOf(fleet), own, required);
   }
 
-  #catchUp(witnesses: Witnesses, signal: AbortSignal): Promise<unknown> {
+  #catchUp(healthSources: HealthSources, signal: AbortSignal): Promise<unknown> {
     return Promise.all([
-      awaitHealth(witnesses, signal),
+      awaitHealth(healthSources, signal),
       this.#fleets.catchUp('Fleets', signal),
       this.#records.actions.catchUp('FleetActions', signal),
     ]);
@@ -261,7 +282,7 @@ export class Fleets {
   /** @returns undefined if it is not known yet for all members whether they are left out or have failed */
   async #see(
     fleet: Fleet,
-    known: Known,
+    known: KnownFleet,
     source: MemberSource,
     signal: AbortSignal,
   ): Promise<Seen | undefined> {
@@ -305,7 +326,7 @@ export class Fleets {
     };
   }
 
-  #tick(fleet: Fleet, known: Known, { askedMs: nowMs = performance.now(), ...seen }: Seen): Decision {
+  #tick(fleet: Fleet, known: KnownFleet, { askedMs: nowMs = performance.now(), ...seen }: Seen): Decision {
     const elapsedMs = nowMs - known.lastMs;
     known.lastMs = nowMs;
     const { members } = seen;
@@ -332,7 +353,7 @@ export class Fleets {
     return decision;
   }
 
-  async #write(fleet: Fleet, known: Known, decision: Decision): Promise<void> {
+  async #write(fleet: Fleet, known: KnownFleet, decision: Decision): Promise<void> {
     const { home, events } = this.#services;
     const writes = decision.writes.filter((write) => !isWaiting(write, known));
     const seen = { fleet, rollout: this.#records.rolloutOf(fleet), tickedAt: known.view.tickedAt };
@@ -372,7 +393,7 @@ export class Fleets {
   }
 
   /** After a write, the watches wake the Fleet, usually at once. */
-  #nextTickMs(key: string, { isBusy }: Known): number {
+  #nextTickMs(key: string, { isBusy }: KnownFleet): number {
     const fleet = this.#fleets.get(key);
     const state = fleet && this.#records.rolloutOf(fleet)?.status?.state;
     if (isBusy) return APART_MS;
@@ -386,10 +407,10 @@ export class Fleets {
     return fleet?.spec.gate?.baseline?.window === undefined ? Infinity : AGAIN_MS.sampling;
   }
 
-  #knownOf(key: string, { metadata: { uid = '' } }: Fleet): Known {
+  #knownOf(key: string, { metadata: { uid = '' } }: Fleet): KnownFleet {
     const known = this.#known.get(key);
     if (known?.uid === uid) return known;
-    const created: Known = nothingKnown(uid, {
+    const created: KnownFleet = nothingKnown(uid, {
       now: this.#services.now(),
       wake: () => this.#loop.add(key),
       written: new OwnWrites((kind, object) =>

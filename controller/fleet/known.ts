@@ -13,7 +13,7 @@ import type { MemberSource } from './source.ts';
 const REFUSED_MS = 30_000;
 
 /** What the controller knows about a Fleet between two ticks. */
-export interface Known {
+export interface KnownFleet {
   /** What its ReleaseSet has for the members. */
   content?: SetView['content'] | undefined;
   /** What the last tick has seen. */
@@ -40,13 +40,17 @@ export interface Known {
 }
 
 /** True if the member was refused a moment ago. */
-export function isWaiting(write: Write, { refused }: Known): boolean {
+export function isWaiting(write: Write, { refused }: KnownFleet): boolean {
   const refusal = write.do === 'updateMember' ? refused.get(write.member.key) : undefined;
   return refusal !== undefined && performance.now() - refusal.atMs < REFUSED_MS;
 }
 
 /** Keeps what the tick has found out. Of a member whose update was refused, only what was known before. */
-export function learn(known: Known, { memory, unstoredMs }: Decision, refusals: readonly Refusal[]): void {
+export function learn(
+  known: KnownFleet,
+  { memory, unstoredMs }: Decision,
+  refusals: readonly Refusal[],
+): void {
   const atMs = performance.now();
   for (const [member, refusal] of known.refused)
     if (atMs - refusal.atMs > 2 * REFUSED_MS) known.refused.delete(member);
@@ -60,7 +64,7 @@ export function learn(known: Known, { memory, unstoredMs }: Decision, refusals: 
   known.unstoredMs = unstoredMs;
 }
 
-export function refusalOf({ refused }: Known): Obstacle | undefined {
+export function refusalOf({ refused }: KnownFleet): Obstacle | undefined {
   const [first] = refused.values();
   if (first === undefined) return undefined;
   const more = refused.size === 1 ? '' : ` (and ${refused.size - 1} more members)`;
@@ -70,8 +74,8 @@ export function refusalOf({ refused }: Known): Obstacle | undefined {
 /** What is known of a Fleet before its first tick. */
 export function nothingKnown(
   uid: string,
-  { now, wake, written }: Pick<Known, 'wake' | 'written'> & { now: Date },
-): Known {
+  { now, wake, written }: Pick<KnownFleet, 'wake' | 'written'> & { now: Date },
+): KnownFleet {
   const nowMs = performance.now();
   return {
     ...{ uid, wake, written, memory: new Map(), unstoredMs: 0, firstMs: nowMs, lastMs: nowMs, isBusy: true },

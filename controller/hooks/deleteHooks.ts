@@ -9,7 +9,7 @@ import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { failureText, HookRunner } from './hookRunner.ts';
 import { TO_RUN_AGAIN } from '../../api/storedPhrases.ts';
-import type { Obstacle } from '../waves/deleteRequests.ts';
+import type { Obstacle } from '../deletion/objects/deleteRequests.ts';
 
 /** Whether the hooks in the status are those of the deletion. */
 export function hasDeleteHooks({ status }: Release): boolean {

@@ -3,7 +3,7 @@ import { describe, keyOf, storeKey } from '../../api/object.ts';
 import type { HookStatus, HookSync, Release } from '../../api/release.ts';
 import { applyErrorOf } from '../../apply/object/applyError.ts';
 import { chartTimeoutMs, type Hook, isDeletePhase } from '../../engine/hooks/hook.ts';
-import { chartHookObject, hookJob, hookJobName, type HookOccasion } from '../../engine/hooks/job.ts';
+import { chartHookObject, hookJob, hookJobName, type HookTrigger } from '../../engine/hooks/job.ts';
 import { hasEnded, heldBy, type HookOutcome, outcomeOf } from '../../engine/hooks/outcome.ts';
 import { findLive } from '../../kube/find.ts';
 import { type ApiResource, JOBS, PODS } from '../../kube/resource.ts';
@@ -106,7 +106,7 @@ export interface HookContext {
   /** Undefined if the hook was removed from the Release. */
   hook: Hook | undefined;
   sync: HookSync;
-  occasion: HookOccasion;
+  trigger: HookTrigger;
 }
 
 /**
@@ -169,7 +169,7 @@ function withOutcome(status: HookStatus, { state, message }: HookOutcome, { run 
 }
 
 /** Creates the Job, or returns the one that an interrupted attempt has created. */
-async function makeJob(status: HookStatus, { run, hook, sync, occasion }: HookContext): Promise<HookObject> {
+async function makeJob(status: HookStatus, { run, hook, sync, trigger }: HookContext): Promise<HookObject> {
   const { services, release, signal } = run;
   const { client } = services.target;
   const at = hookKey(status);
@@ -178,8 +178,8 @@ async function makeJob(status: HookStatus, { run, hook, sync, occasion }: HookCo
   const name = hookJobName(hook, release, sync);
   const job =
     chart === undefined
-      ? hookJob(hook, release, at.name, occasion)
-      : chartHookObject({ hook, object: chart.object }, release, { run: name, occasion });
+      ? hookJob(hook, release, at.name, trigger)
+      : chartHookObject({ hook, object: chart.object }, release, { run: name, trigger });
   try {
     if (chart !== undefined) return await createChartObject(run, chart, job);
     return { job: await client.create(JOBS, job, { fieldManager: FIELD_MANAGER, signal }) };

@@ -3,7 +3,7 @@ import { describe } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { hookKey, isSpent } from '../../engine/hooks/chartHook.ts';
 import { chartTimeoutMs, type Hook, isSameHook } from '../../engine/hooks/hook.ts';
-import { hookJobName, type HookOccasion, withheldTtl } from '../../engine/hooks/job.ts';
+import { hookJobName, type HookTrigger, withheldTtl } from '../../engine/hooks/job.ts';
 import {
   hasPassed,
   nextHook,
@@ -157,8 +157,8 @@ export class HookRunner {
     const hook = this.#hookOf(status);
     const asked = sync.request === undefined ? 'NewRender' : 'SyncRequest';
     const reason = status.phase === 'syncFailed' ? (sync.failure?.reason ?? '') : asked;
-    const occasion: HookOccasion = { renderRef: sync.renderRef, revision: this.#render.revision, reason };
-    const seen = await lookAtHook(status, { run: this.#run, hook, sync, occasion });
+    const trigger: HookTrigger = { renderRef: sync.renderRef, revision: this.#render.revision, reason };
+    const seen = await lookAtHook(status, { run: this.#run, hook, sync, trigger });
     this.record = withHook(this.record, seen);
     if (seen.state === 'Running') return;
     await this.store();

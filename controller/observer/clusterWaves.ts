@@ -8,8 +8,8 @@ import {
   judgeClusterWave,
   lowerThan,
   readWaveStrategy,
-  type WaveStanding,
-  waveStandingOf,
+  type ClusterWaveStatus,
+  clusterWaveStatusOf,
 } from '../../engine/waves/clusterWave.ts';
 import { lagsBehind } from '../../engine/waves/inputs.ts';
 
@@ -29,15 +29,15 @@ export type OrderNews = 'gate' | 'names';
  * change depends on the number of ranks and not on the number of Releases.
  */
 export class ClusterOrder {
-  readonly #standings = new Map<string, WaveStanding>();
+  readonly #waveStatuses = new Map<string, ClusterWaveStatus>();
   readonly #ranks = new Map<string, Rank>();
   readonly #rankOf = new Map<string, Rank>();
   /** The lowest wave that has changed since the last call of `changes`. */
   #changedWave = Infinity;
 
   /** The state of all Releases that others may wait for. */
-  get standings(): Iterable<WaveStanding> {
-    return this.#standings.values();
+  get waveStatuses(): Iterable<ClusterWaveStatus> {
+    return this.#waveStatuses.values();
   }
 
   get isEmpty(): boolean {
@@ -47,13 +47,13 @@ export class ClusterOrder {
   /** @returns true if others may be affected; call `changes` to find out which */
   learn(key: string, release: Release, written: Release = release): boolean {
     this.#enter(key, readWaveStrategy(release));
-    return this.#setStanding(key, worseStanding(release, written));
+    return this.#setWaveStatus(key, worseWaveStatus(release, written));
   }
 
   /** Removes a deleted Release. @returns like `learn` */
   forget(key: string): boolean {
     this.#leave(key);
-    return this.#setStanding(key, undefined);
+    return this.#setWaveStatus(key, undefined);
   }
 
   /** The Releases that are affected by the changes since the last call. */
@@ -69,12 +69,12 @@ export class ClusterOrder {
     });
   }
 
-  #setStanding(key: string, standing: WaveStanding | undefined): boolean {
-    const before = this.#standings.get(key);
-    if (isDeepStrictEqual(before, standing)) return false;
-    if (standing === undefined) this.#standings.delete(key);
-    else this.#standings.set(key, standing);
-    const lowest = Math.min(before?.wave ?? Infinity, standing?.wave ?? Infinity);
+  #setWaveStatus(key: string, waveStatus: ClusterWaveStatus | undefined): boolean {
+    const before = this.#waveStatuses.get(key);
+    if (isDeepStrictEqual(before, waveStatus)) return false;
+    if (waveStatus === undefined) this.#waveStatuses.delete(key);
+    else this.#waveStatuses.set(key, waveStatus);
+    const lowest = Math.min(before?.wave ?? Infinity, waveStatus?.wave ?? Infinity);
     this.#changedWave = Math.min(this.#changedWave, lowest);
     return true;
   }
@@ -100,7 +100,7 @@ export class ClusterOrder {
 
   /** Ignores timeouts: a Release whose gate times out is reconciled then anyway. */
   #messageFor(place: ClusterWavePlace): string {
-    const verdict = judgeClusterWave(place, this.#standings.values(), 0);
+    const verdict = judgeClusterWave(place, this.#waveStatuses.values(), 0);
     return verdict.gate === 'open' ? '' : clusterWaveMessage(verdict, place);
   }
 }
@@ -155,7 +155,7 @@ export class ClusterWaves {
     const cluster = clusterOf(release);
     const verdict = judgeClusterWave(
       { ...readWaveStrategy(release), ...render },
-      this.#orders.get(cluster)?.standings ?? [],
+      this.#orders.get(cluster)?.waveStatuses ?? [],
       now,
     );
     const key = `${release.metadata.namespace ?? ''}/${release.metadata.name}`;
@@ -170,8 +170,8 @@ export class ClusterWaves {
   /** Keys of the Releases that this one needs. */
   below(release: Release): string[] {
     const { namespace = '' } = release.metadata;
-    const standings = this.#orders.get(clusterOf(release))?.standings ?? [];
-    return lowerThan(readWaveStrategy(release), standings).map(({ name }) => `${namespace}/${name}`);
+    const waveStatuses = this.#orders.get(clusterOf(release))?.waveStatuses ?? [];
+    return lowerThan(readWaveStrategy(release), waveStatuses).map(({ name }) => `${namespace}/${name}`);
   }
 
   /** Collects changes until the next tick: a list may report thousands at once. */
@@ -195,8 +195,11 @@ export class ClusterWaves {
 }
 
 /** A write closes gates at once, but opens them only when the watch shows it, and with it all earlier changes of other Releases. */
-function worseStanding(seen: Release, written: Release): WaveStanding | undefined {
-  const [before, after] = [waveStandingOf(seen), written === seen ? undefined : waveStandingOf(written)];
+function worseWaveStatus(seen: Release, written: Release): ClusterWaveStatus | undefined {
+  const [before, after] = [
+    clusterWaveStatusOf(seen),
+    written === seen ? undefined : clusterWaveStatusOf(written),
+  ];
   if (before === undefined || after === undefined) return before;
   const [isApplied, isHealthy] = [before.isApplied && after.isApplied, before.isHealthy && after.isHealthy];
   const isWorse = isApplied !== before.isApplied || isHealthy !== before.isHealthy;

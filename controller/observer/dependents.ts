@@ -1,19 +1,19 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Release } from '../../api/release.ts';
-import { waveStandingOf } from '../../engine/waves/clusterWave.ts';
+import { clusterWaveStatusOf } from '../../engine/waves/clusterWave.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { Uses } from '../base/uses.ts';
 import { storeKey } from '../../api/object.ts';
 import { isRolledBack } from '../../engine/waves/dependencies.ts';
-import { inputStandingOf } from '../../engine/waves/inputs.ts';
+import { appliedInputsOf } from '../../engine/waves/inputs.ts';
 
 /** Wakes the Releases that wait for another one when that changes. @returns which ones wait for which */
 export function watchDependencies(releases: Reflector<Release>, wake: (release: string) => void): Uses {
   const waiting = new Uses();
   const changed = (release: Release): void => waiting.usersOf(storeKey(release)).forEach((key) => wake(key));
   const facts = (release: Release): unknown => [
-    waveStandingOf(release),
-    inputStandingOf(release),
+    clusterWaveStatusOf(release),
+    appliedInputsOf(release),
     isRolledBack(release),
     release.metadata.generation,
   ];

@@ -25,7 +25,7 @@ const APART_MS = 300;
 
 interface Question {
   /** The change that it is about. */
-  occasion: string;
+  changeId: string;
   awaited: ReadonlySet<string>;
   open?: Open | undefined;
 }
@@ -69,19 +69,19 @@ export class Questions {
 
   /**
    * Takes the result of a round, and starts one if none is open.
-   * @param occasion identifies the change; a round about another one is ended
+   * @param changeId identifies the change; a round about another one is ended
    * @returns undefined if the round takes long; the Release is woken at its end
    * @throws what the round throws; the reason of the signal
    */
   async ask(
     key: string,
-    occasion: string,
+    changeId: string,
     start: (signal: AbortSignal) => Promise<Round>,
     signal: AbortSignal,
   ): Promise<Round | undefined> {
-    const isFirst = this.#questions.get(key)?.occasion !== occasion;
+    const isFirst = this.#questions.get(key)?.changeId !== changeId;
     if (isFirst) this.forget(key);
-    const question = this.#questions.getOrInsertComputed(key, () => ({ occasion, awaited: new Set() }));
+    const question = this.#questions.getOrInsertComputed(key, () => ({ changeId, awaited: new Set() }));
     if (performance.now() - (question.open?.endedMs ?? Infinity) > VALID_MS) question.open = undefined;
     // Without a wait so far, the Release expects to end its prune in this reconcile.
     const patienceMs = question.open === undefined && question.awaited.size === 0 ? FIRST_MS : FURTHER_MS;

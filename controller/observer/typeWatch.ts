@@ -6,7 +6,7 @@ import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { ConnectionError, isForbidden } from '../../kube/transport/errors.ts';
-import { SilenceError } from '../../kube/transport/watchdog.ts';
+import { IdleTimeoutError } from '../../kube/transport/watchdog.ts';
 import { catchUpWhileOpen } from '../base/catchUp.ts';
 import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
@@ -121,7 +121,7 @@ export class TypeWatch {
     this.#reflector = reflectorOf(client, resource, {
       scope,
       onFault: (fault) => {
-        if (fault.error instanceof ConnectionError || fault.error instanceof SilenceError)
+        if (fault.error instanceof ConnectionError || fault.error instanceof IdleTimeoutError)
           this.#lost = { at: hooks.now().getTime(), releases: new Set(this.releases) };
         hooks.fault(fault);
       },

@@ -25,7 +25,7 @@ import type { ReleaseObjects } from '../observer/observer.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
 import { assess, writeInventory, type Observed } from './applying/apply.ts';
-import { pruneWaiting, unpruned } from './applying/prune.ts';
+import { pruneWaiting, unpruned } from '../deletion/pruning/prune.ts';
 import { markEndedJobs, recordJobs } from './applying/renderJobs.ts';
 import { type Findings, merged, stopped } from './outcome/found.ts';
 import { healthReader, isAssessed } from './health/health.ts';

@@ -7,7 +7,7 @@ import { statusOf } from '../../engine/status/statusOf.ts';
 import type { Halt } from '../base/halt.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { namespacesReady } from '../waves/waits.ts';
-import { nextQuestionAt } from './asking/verdicts.ts';
+import { nextQuestionAt } from '../deletion/asking/verdicts.ts';
 import { storeCheckpoint } from './checkpoint.ts';
 import { announce } from './outcome/events.ts';
 import { type Found, earliest } from './outcome/found.ts';

@@ -11,16 +11,17 @@ import { LifecycleHooks } from '../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 import { begin } from './start/begin.ts';
-import { removeRelease } from './delete.ts';
+import { removeRelease } from '../deletion/delete.ts';
 import { checkDrift } from './drift.ts';
 import { finish } from './finish.ts';
 import { runJobsAgain } from './applying/renderJobs.ts';
 import { type Found, type Findings, merged, stopped } from './outcome/found.ts';
 import { inFleet } from './health/inFleet.ts';
 import { isWhollyApplied } from './rendering/listing.ts';
-import { lastIfRemoved, mayBeOfRemoval, warningsOf } from './removed.ts';
-import { migrate } from './start/migrate.ts';
-import { type Rendered, renderRelease } from './renderRelease.ts';
+import { lastIfRemoved, mayBeOfRemoval, warningsOf } from '../deletion/removed.ts';
+import { migrate } from './legacy/migrate.ts';
+import { renderRelease } from './renderRelease.ts';
+import type { Rendered } from './outcome/rendered.ts';
 import type { Result } from './outcome/result.ts';
 import { rollBack } from './rollBack.ts';
 import { whyRolloutFailed, type Decided, decideFirst, type Rolling } from './health/rollout.ts';
@@ -42,7 +43,7 @@ import { takeOver } from './start/takeOver.ts';
  * 5. The rollout is decided again by the health of the applied objects. If it has failed, the last healthy render is applied in one step.
  * 6. If the render is not applied, the status still says which objects of other Releases it wants, and how healthy the running one is.
  *    With `failurePolicy.stranded`, the running render is still rolled back at its own deadline.
- *    A Release that waits for its grace applies its last render in place of a source that is gone (removed.ts).
+ *    A Release that waits for its grace applies its last render in place of a source that is gone (../deletion/removed.ts).
  *
  * Each step returns what it has found, and the status follows from that alone (engine/status). A step that cannot continue throws or
  * returns a Halt: it has the reason for the status, and says what continues the Release. That is an event that is watched for, a retry

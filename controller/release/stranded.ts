@@ -5,7 +5,7 @@ import { isRunning, mayFinish } from '../../engine/hooks/running.ts';
 import type { HookRecord } from '../../engine/hooks/sync.ts';
 import { isDiscredited } from '../../engine/rollout/probation.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
-import { deadlineMsOf, type PostSyncVerdict, type Rollout } from '../../engine/rollout/rollout.ts';
+import { type PostSyncVerdict, type Rollout } from '../../engine/rollout/rollout.ts';
 import { cut } from '../../engine/status/conditions.ts';
 import { HAS_CRASHED, inDoubt } from '../../engine/status/renderHealth.ts';
 import { readRollout, writtenRollout } from '../../engine/status/rolloutRecord.ts';
@@ -25,6 +25,7 @@ import { appliedObjects, isWhollyApplied } from './rendering/listing.ts';
 import { loadEarlier, type Records, recordsOf } from './rendering/render.ts';
 import { applyEarlier, asHalt } from './rollBack.ts';
 import { endedAs } from '../../api/syncResult.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 /** The back-off of the Release is that of the version which is not applied, so this step has a timer of its own (ms). */
 const RETRY_MS = 10_000;
@@ -143,7 +144,7 @@ async function judge(
   // Workloads look healthy between two crashes, and an emergency edit may be all that keeps them so.
   const hasCrashed = isDiscredited(status, renderRef, undefined);
   const verdict = ofHooks ?? (hasCrashed || status.allowedDrift !== undefined ? 'pending' : undefined);
-  const [now, deadlineMs = Infinity] = [services.now().getTime(), deadlineMsOf(release)];
+  const [now, deadlineMs = Infinity] = [services.now().getTime(), policyOf(release).deadlineMs];
   // Nothing completes it, but a short outage of the source must not cost a version that is healthy so far.
   const givenUpAt =
     ofHooks === 'pending' && !isTested && health?.isPaused !== true

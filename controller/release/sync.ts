@@ -1,5 +1,4 @@
 // The steps of a sync, in their order: wait, dry run, store, hooks, waves, prune, decide.
-import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { isSet } from '../../engine/plan/deletion.ts';
 import { type Applied, withInventory, sendWaves, pruneAfter } from './applying/apply.ts';
 import { type Findings, merged, stopped } from './outcome/found.ts';
@@ -23,6 +22,7 @@ import { dryRun } from './steps/dryRun.ts';
 import { proveRunning } from './steps/prove.ts';
 import { startOfWaves, decideAndRunHooks } from './steps/decide.ts';
 import { keepFailedHook, lookAtTarget } from './steps/arrive.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 type Synced = Prepared & Applied & Findings<'rollbackReady'>;
 
@@ -78,7 +78,7 @@ async function untilStopped(
 async function handOverToChildren({ run, current }: Rolling): Promise<void> {
   const children = childrenOf(run, current);
   // A rollback cannot take objects back from a set, so a set gets none this early.
-  const isIrreversible = rollsBack(run.release.spec.failurePolicy?.rollback) && children.some(isSet);
+  const isIrreversible = policyOf(run.release).rollsBack && children.some(isSet);
   if (children.length > 0 && !isIrreversible) await handOver(run, current);
 }
 

@@ -14,7 +14,7 @@ import type { ClusterWaves } from '../observer/clusterWaves.ts';
 import type { HookJobs } from '../observer/hookJobs.ts';
 import type { Observer } from '../observer/observer.ts';
 import type { Reader } from '../observer/readRights.ts';
-import type { KnownWishes } from '../render/knownWishes.ts';
+import type { WantedObjectsCache } from '../render/wantedObjectsCache.ts';
 import type { Renderer } from '../render/renderer.ts';
 import type { RenderTurns } from '../render/turns.ts';
 import type { Reports } from '../reports/reports.ts';
@@ -28,7 +28,7 @@ import type { ServiceAccounts } from './serviceAccounts.ts';
 import type { Questions } from '../observer/questions.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import type { StaleStatuses } from '../observer/staleStatuses.ts';
-import type { Heirs } from '../observer/heirs.ts';
+import type { Heirs } from '../deletion/heirs/heirs.ts';
 import type { Notifier } from '../base/notifier.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
 import { type Uses } from '../base/uses.ts';
@@ -62,7 +62,7 @@ export interface Services {
   questions: Questions;
   others: Others;
   renderer: Renderer;
-  wishes: KnownWishes;
+  wantedObjects: WantedObjectsCache;
   renderTurns: RenderTurns;
   renders: Renders;
   revisions: SetRevisions;
@@ -96,7 +96,7 @@ export interface Others {
   /** @throws Halt if its cluster is not connected */
   servicesOf(release: Release): Services;
   /** Reads from the home cluster as its ServiceAccount. */
-  readerOf(maker: Release | ReleaseSet): KubeClient;
+  readerOf(creator: Release | ReleaseSet): KubeClient;
   /** Equal for Releases on the same cluster; HOME for the one that the controller runs in. */
   targetOf(release: Release): string;
   /** Has a set fetch its sources now. */

@@ -39,7 +39,7 @@ export class SetWriter {
   /** Asks the API server about each Release that would change, also if its turn comes much later. @throws Rejected */
   async test(
     client: KubeClient,
-    { scene: { latest, releases }, generated, fleet }: SetDecision,
+    { facts: { latest, releases }, generated, fleet }: SetDecision,
   ): Promise<void> {
     const changing = [...latest.releases].filter(
       ([name, wanted]) => ![digestOf(releases.get(name)), this.#tested.get(name)].includes(digestOf(wanted)),
@@ -63,7 +63,7 @@ export class SetWriter {
   /** An object that has changed meanwhile is left to the reconcile that its watch event starts. @throws Rejected */
   async write(
     client: KubeClient,
-    { scene: { set, fleet: live }, releases, fleet, pruning }: SetDecision,
+    { facts: { set, fleet: live }, releases, fleet, pruning }: SetDecision,
   ): Promise<void> {
     const put = async (object: Release | Fleet, patch: readonly object[]): Promise<boolean> => {
       const after = await rejecting(object, send(client, object, patch, false));

@@ -78,7 +78,7 @@ const PUSH_MS = 5_000;
 /** Only once in a process: the folders with its id count as those of an earlier one. */
 let cleaned: Promise<void> | undefined;
 
-interface Known {
+interface KnownSource {
   remote: Remote;
   /** The Releases that read it, and how old its content may be for each. */
   releases: Map<string, number>;
@@ -106,7 +106,7 @@ interface Known {
  */
 export class RemoteSources {
   readonly #options: RemoteSourcesOptions;
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, KnownSource>();
   readonly #ofRelease = new Map<string, string>();
   readonly #parts = new Uses();
   /** The last request of each Release, and when it was first seen. */
@@ -195,7 +195,7 @@ export class RemoteSources {
         void this.#afterPush(known);
   }
 
-  async #afterPush(known: Known): Promise<void> {
+  async #afterPush(known: KnownSource): Promise<void> {
     const { push, failure } = known;
     push.isDue = true;
     const pausedUntilMs = (failure?.endedMs ?? 0) + (failure?.problem.retryAfterMs ?? 0);
@@ -242,7 +242,7 @@ export class RemoteSources {
     return [...this.#known.values()].flatMap(({ running }) => running ?? []);
   }
 
-  #follow(remote: Remote, { release, maxAgeMs, namespace }: Reader): Known {
+  #follow(remote: Remote, { release, maxAgeMs, namespace }: Reader): KnownSource {
     if (this.#ofRelease.get(release) !== remote.id) this.#leave(release);
     const known = this.#known.get(remote.id) ?? {
       ...{ remote, releases: new Map(), asking: new Set(), latest: undefined, askedMs: -Infinity },
@@ -266,7 +266,7 @@ export class RemoteSources {
     return this.#requests.get(release)?.seenMs ?? -Infinity;
   }
 
-  #isAnswered({ askedMs, latest, failure }: Known, { maxAgeMs }: Reader, requestedMs: number): boolean {
+  #isAnswered({ askedMs, latest, failure }: KnownSource, { maxAgeMs }: Reader, requestedMs: number): boolean {
     const now = performance.now();
     // Not even a sync request ends a pause that the server has asked for.
     if (failure !== undefined && now - failure.endedMs < (failure.problem.retryAfterMs ?? 0)) return true;
@@ -278,7 +278,7 @@ export class RemoteSources {
 
   /** Waits for a fetch, but not too long: then the Release is woken at its end. */
   async #isLate(
-    { asking }: Known,
+    { asking }: KnownSource,
     done: Promise<void>,
     { release }: Reader,
     signal: AbortSignal,
@@ -294,7 +294,7 @@ export class RemoteSources {
     }
   }
 
-  #start(known: Known, group: string): Promise<void> {
+  #start(known: KnownSource, group: string): Promise<void> {
     const startedMs = performance.now();
     const { signal } = this.#stopped;
     known.running = this.#turns
@@ -316,7 +316,7 @@ export class RemoteSources {
     return known.running;
   }
 
-  #learn(known: Known, latest: NonNullable<Known['latest']>, startedMs: number): void {
+  #learn(known: KnownSource, latest: NonNullable<KnownSource['latest']>, startedMs: number): void {
     const before = known.latest;
     known.askedMs = startedMs;
     known.failure = undefined;
@@ -332,12 +332,12 @@ export class RemoteSources {
     setTimeout(() => others.forEach((release) => this.#options.wake(release)), HEAD_START_MS).unref();
   }
 
-  #awaitSignature(known: Known): void {
+  #awaitSignature(known: KnownSource): void {
     clearTimeout(known.timer);
     known.timer = setTimeout(() => void this.#afterPush(known), UNSIGNED_MS).unref();
   }
 
-  #plan(known: Known): void {
+  #plan(known: KnownSource): void {
     clearTimeout(known.timer);
     const [first] = [...known.releases].sort(([, a], [, b]) => a - b);
     if (first === undefined) return;
@@ -346,7 +346,10 @@ export class RemoteSources {
     known.timer = setTimeout(() => onDue(releaseOf(release)), timerMs(maxAgeMs)).unref();
   }
 
-  async #fetch({ remote, latest }: Known, signal: AbortSignal): Promise<NonNullable<Known['latest']>> {
+  async #fetch(
+    { remote, latest }: KnownSource,
+    signal: AbortSignal,
+  ): Promise<NonNullable<KnownSource['latest']>> {
     this.#root ??= (cleaned ??= removeAbandoned()).then(temporaryFolder);
     const folder = await mkdtemp(join(await this.#root, 'fetch-'));
     const last = latest !== undefined && this.#folders.has(latest.folder) ? latest : undefined;

@@ -14,21 +14,21 @@ export class ReleaseGoing extends Error {
 /**
  * Writes a sync request to the annotations of a Release. It sends the resourceVersion that was read, so that it cannot overwrite a
  * concurrent request. Only the controller may set who made the request; the webhook enforces that.
- * @param wish needs a unique id
+ * @param asked needs a unique id
  * @returns the pending request, and whether an earlier one was joined
  * @throws ReleaseGoing; ApiError 404 if the Release does not exist
  */
 export async function requestSync(
   client: KubeClient,
   at: ObjectName,
-  { by, ...wish }: Pick<SyncRequest, 'id' | 'force'> & { by: string },
+  { by, ...asked }: Pick<SyncRequest, 'id' | 'force'> & { by: string },
 ): Promise<{ request: SyncRequest; joined: boolean }> {
   return await despiteConflicts(async () => {
     const { metadata, status } = await client.get<Release>(RESOURCES.Release, at);
     if (metadata.deletionTimestamp !== undefined)
       throw new ReleaseGoing(`Release ${at.name} in namespace ${at.namespace ?? ''} is being deleted`);
     const handled = (status?.sync?.recent ?? []).map(({ id }) => id);
-    const decision = joinOrReplace(metadata.annotations?.[SYNC], handled, wish);
+    const decision = joinOrReplace(metadata.annotations?.[SYNC], handled, asked);
     if ('join' in decision) return { request: decision.join, joined: true };
     const annotations = {
       [SYNC]: formatSyncRequest(decision.write),

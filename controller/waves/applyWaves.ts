@@ -11,7 +11,7 @@ import { Backends } from './backends.ts';
 import { type GateInput, holdBefore, passGate } from './gate.ts';
 import type { Change } from './object.ts';
 import { Prerequisites } from './prerequisites.ts';
-import { purge } from './purge.ts';
+import { purge } from '../deletion/objects/purge.ts';
 import { typesReady } from './waits.ts';
 import { WaveApplier, type WaitingObject, type Waits } from './wave.ts';
 

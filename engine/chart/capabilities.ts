@@ -1,16 +1,7 @@
 import { posix } from 'node:path';
 import type { SourceFile } from '../source/files.ts';
-import { relativePath } from '../source/paths.ts';
 import { textOf } from './chart.ts';
-import {
-  CHART_FILE,
-  firstFolderIn,
-  mapTemplates,
-  parenthesesPattern,
-  partOfChart,
-  tokensIn,
-  withCallsPiped,
-} from './templates.ts';
+import { mapTemplates, parenthesesPattern, partOfChart, tokensIn, withCallsPiped } from './templates.ts';
 
 // `helm template` puts all types that it has ever known before those of the cluster, also removed ones, and has no flag against that.
 // A copy of `.Capabilities` would lose its methods. So it stays helm's own object, and each read of `.APIVersions` cuts the list.
@@ -78,20 +69,4 @@ function tplHelper(served: number): string {
     `{{ $text = regexReplaceAll ${JSON.stringify(read)} $text ${JSON.stringify(cut)} }}`,
     '{{ end }}{{ tpl (replace ".ConvoyTypes" ".APIVersions" $text) (last .) }}{{ end }}',
   ].join('');
-}
-
-/** Format 4 replaced `.Capabilities` by a map. Its inputs keep that, since an upgrade of Convoy must not change their objects. */
-export function typeTemplatesOfFormat4(
-  chart: readonly SourceFile[],
-  folder: string,
-  served: number,
-): SourceFile[] {
-  const own = `slice .APIVersions (sub (len .APIVersions) ${served} | int)`;
-  const content = `{{- with .Capabilities }}{{ $_ := set $ "Capabilities" (dict "KubeVersion" .KubeVersion "HelmVersion" .HelmVersion "APIVersions" (${own})) }}{{ end -}}`;
-  return chart
-    .filter(({ path }) => CHART_FILE.test(relativePath(folder, path)))
-    .map(({ path }) => ({
-      path: posix.join(firstFolderIn(chart, posix.dirname(path)), 'convoy-types.yaml'),
-      content,
-    }));
 }

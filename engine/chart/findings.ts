@@ -48,7 +48,7 @@ export function findingsOf(sought: readonly Sought[], live: readonly KubeObject[
   };
 }
 
-export type Verdict = 'Install' | 'Continue' | 'Upgrade';
+export type TargetVerdict = 'Install' | 'Continue' | 'Upgrade';
 
 /**
  * Whether the record of a Release holds in a namespace that has replaced its target.
@@ -57,7 +57,7 @@ export type Verdict = 'Install' | 'Continue' | 'Upgrade';
 export function verdictOf(
   { parts, hasAllWorkloads, needsData }: Findings,
   { hasCheckpoint, hasVersion }: { hasCheckpoint: boolean; hasVersion: boolean },
-): Verdict {
+): TargetVerdict {
   if (parts.length === 0) return hasCheckpoint && !needsData ? 'Continue' : 'Install';
   return hasVersion && (hasCheckpoint || hasAllWorkloads) ? 'Continue' : 'Upgrade';
 }

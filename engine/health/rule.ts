@@ -28,7 +28,7 @@ const SECOND_MS = 1000;
 /** Factor by which the distance grows with each check. */
 const FACTOR = 4;
 /** How far nextChange looks ahead (ms). */
-const HORIZON_MS = 24 * 3600 * SECOND_MS;
+const LOOKAHEAD_MS = 24 * 3600 * SECOND_MS;
 
 /**
  * Finds out when the result changes without a change of the object, which is when it has to be assessed again. A
@@ -39,11 +39,11 @@ const HORIZON_MS = 24 * 3600 * SECOND_MS;
 function nextChange(answerAt: (aheadMs: number) => string): number {
   const now = answerAt(0);
   let same = 0;
-  for (let ahead = SECOND_MS; same < HORIZON_MS; ahead = Math.min(HORIZON_MS, ahead * FACTOR)) {
+  for (let ahead = SECOND_MS; same < LOOKAHEAD_MS; ahead = Math.min(LOOKAHEAD_MS, ahead * FACTOR)) {
     if (answerAt(ahead) !== now) return firstOther(answerAt, now, same, ahead);
     same = ahead;
   }
-  return HORIZON_MS;
+  return LOOKAHEAD_MS;
 }
 
 function firstOther(answerAt: (aheadMs: number) => string, now: string, same: number, other: number): number {

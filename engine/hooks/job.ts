@@ -19,7 +19,7 @@ const NOT_BACKED_UP = { 'velero.io/exclude-from-backup': 'true' };
 const CONTAINERS = ['initContainers', 'containers'];
 
 /** The sync for which a hook runs; passed to its containers as environment variables. */
-export interface HookOccasion {
+export interface HookTrigger {
   renderRef: string;
   revision: string;
   /** For syncFailed hooks the reason of the failure, for other hooks the reason of the sync. */
@@ -33,9 +33,9 @@ export interface HookOccasion {
 export function hookJobName(hook: Hook, release: Release, sync: HookSync): string {
   const { uid = '', name } = release.metadata;
   const { phase, namespace, name: own } = hook;
-  const occasion = phase === 'syncFailed' ? [sync.failure?.reason, sync.failure?.at] : [];
+  const trigger = phase === 'syncFailed' ? [sync.failure?.reason, sync.failure?.at] : [];
   const { renderRef, request, startedAt } = sync;
-  const text = JSON.stringify([uid, renderRef, request, startedAt, phase, namespace, own, ...occasion]);
+  const text = JSON.stringify([uid, renderRef, request, startedAt, phase, namespace, own, ...trigger]);
   const digits = createHash('sha256').update(text).digest('hex').slice(0, HASH_DIGITS);
   const readable = `${name}-${own}`.replaceAll('.', '-').slice(0, MAX_NAME - HASH_DIGITS - 1);
   return `${readable}-${digits}`;
@@ -45,7 +45,7 @@ export function hookJobName(hook: Hook, release: Release, sync: HookSync): strin
  * Returns the Job that runs a hook. Its TTL is only set after the outcome is recorded, because otherwise the Job
  * could be deleted while no controller is running. Its deadline makes Kubernetes enforce the timeout of the hook.
  */
-export function hookJob(hook: Hook, release: Release, name: string, occasion: HookOccasion): KubeObject {
+export function hookJob(hook: Hook, release: Release, name: string, trigger: HookTrigger): KubeObject {
   const { metadata, namespace, phase, spec, timeoutMs } = hook;
   const { activeDeadlineSeconds, template, ...rest } = spec;
   delete rest['ttlSecondsAfterFinished'];
@@ -72,7 +72,7 @@ export function hookJob(hook: Hook, release: Release, name: string, occasion: Ho
       // Helm may stop waiting for a hook, but never stops it.
       activeDeadlineSeconds:
         hook.chart === undefined ? Math.min(own, seconds) : (activeDeadlineSeconds ?? null),
-      template: notBackedUp(withEnvironment(template, environment(hook, release, occasion))),
+      template: notBackedUp(withEnvironment(template, environment(hook, release, trigger))),
     },
   });
 }
@@ -84,11 +84,11 @@ export const HOOK_RUN = `${PREFIX}hook-run`;
 export function chartHookObject(
   { hook, object }: { hook: Hook; object: KubeObject },
   release: Release,
-  { run, occasion }: { run: string; occasion: HookOccasion },
+  { run, trigger }: { run: string; trigger: HookTrigger },
 ): KubeObject {
   const key = keyOf(object);
   const marked = isWork(key) ? notBackedUp(object) : object;
-  const made = runsToEnd(key) && key.kind === 'Job' ? hookJob(hook, release, key.name, occasion) : marked;
+  const made = runsToEnd(key) && key.kind === 'Job' ? hookJob(hook, release, key.name, trigger) : marked;
   // As with Helm, it stays when the Release is deleted.
   const { ownerReferences: _, ...metadata } = made.metadata;
   return {
@@ -130,14 +130,14 @@ function ownedBy(
 
 type Variable = Readonly<{ name: string; value: string }>;
 
-function environment({ phase }: Hook, { metadata }: Release, occasion: HookOccasion): Variable[] {
+function environment({ phase }: Hook, { metadata }: Release, trigger: HookTrigger): Variable[] {
   return [
     { name: 'CONVOY_RELEASE', value: metadata.name },
     { name: 'CONVOY_NAMESPACE', value: metadata.namespace ?? '' },
-    { name: 'CONVOY_RENDER', value: occasion.renderRef },
-    { name: 'CONVOY_REVISION', value: occasion.revision },
+    { name: 'CONVOY_RENDER', value: trigger.renderRef },
+    { name: 'CONVOY_REVISION', value: trigger.revision },
     { name: 'CONVOY_PHASE', value: phase },
-    { name: 'CONVOY_REASON', value: occasion.reason },
+    { name: 'CONVOY_REASON', value: trigger.reason },
   ];
 }
 

@@ -23,20 +23,20 @@ export function withStableNames(
 ): boolean {
   const { content = {} } = one.release.spec;
   const { namespace = '' } = one.release.metadata;
-  const maker = parent?.release?.spec.content;
+  const creator = parent?.release?.spec.content;
   const stable = new Set<string>();
   const stabilize = (hashed: string, field: string): string => {
     const name = withoutHash(hashed);
     if (name === undefined) return hashed;
-    if (maker === undefined) {
+    if (creator === undefined) {
       const why =
         'its name has the hash of a generator, which changes with its content: import it together with the Kustomization that makes it';
       one.findings.push({ field, fate: 'edit', why });
       return hashed;
     }
     stable.add(name);
-    if (maker.stableNames?.includes(name) === true) return name;
-    maker.stableNames = [...(maker.stableNames ?? []), name];
+    if (creator.stableNames?.includes(name) === true) return name;
+    creator.stableNames = [...(creator.stableNames ?? []), name];
     const why = `it applies ${name} without the hash of its generator, because another Release reads it`;
     parent?.findings.push({ field: 'its content', fate: 'note', why });
     return name;

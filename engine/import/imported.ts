@@ -180,6 +180,8 @@ export function forgetHelmSteps(
   const file = ['helm', cluster ?? [], namespace, name]
     .flat()
     .join('_')
+    // Once its brackets are gone, a ciphertext would no longer be found and hidden.
+    .replaceAll(/ENC\[[^\]]*\]/g, 'HIDDEN')
     .replaceAll(/[^\w.-]/g, '-');
   return [
     kubectl(namespace, 'get', ...records, '-o', 'yaml', '>', `../${file}.yaml`),

@@ -16,6 +16,7 @@ import type {
 } from './adapter.ts';
 import { fieldPatch, fieldSlotOf, firstLineOf, versionAt } from './field.ts';
 import { meaningOf } from '../summary/reasons.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /** A Release of Convoy. */
 export const RELEASE_MEMBERS: MemberAdapter = {
@@ -54,7 +55,7 @@ export function readRelease(
     degradesInMs: undefined,
     replicas,
     heldBy: spec.suspend === true ? 'suspended' : spec.pin === undefined ? undefined : 'pinned',
-    isManual: spec.syncPolicy?.mode === 'Manual',
+    isManual: policyOf({ spec }).isManual,
     isEmpty: pods === 'None',
     pods: pods === 'None' ? undefined : pods,
     // The reconcile of a Release replaces the stuck pods of a StatefulSet itself.

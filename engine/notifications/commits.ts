@@ -9,7 +9,7 @@ import {
 import type { Release } from '../../api/release.ts';
 import { withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { isFailing, standingOf, summaryOf } from '../summary/standing.ts';
+import { isFailing, listedStateOf, summaryOf } from '../summary/listedState.ts';
 import { isCausedBy, isQueued } from '../summary/reasons.ts';
 
 // The statuses of commits (docs/guides/git-hosts.md, "Statuses of commits").
@@ -87,19 +87,19 @@ function withLatest(release: Release, before: readonly StoredCommit[]): readonly
   const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
   const commit = hasNoRender ? fetched : rendered;
   if (commit === undefined) return replaced(before, 'The source was changed');
-  const standing = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
+  const listed = listedStateOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
   const isReady = ready.status === 'True' && lastSuccessful?.renderRef === renderRef;
   const isWaiting = ready.reason === 'WaitingForSync';
   const state = isReady
     ? 'Succeeded'
-    : !isQueued(ready.reason) && isFailing(standing, status)
+    : !isQueued(ready.reason) && isFailing(listed, status)
       ? 'Failed'
       : 'Pending';
   // The source is still being read, as after a restart: a new attempt would have cleared the failure.
   if (state === 'Pending' && ready.reason === 'Progressing' && failure !== undefined) return before;
   // The summary changes with each object that becomes healthy.
   const isUnderWay = state === 'Pending' && !isWaiting;
-  const description = isUnderWay ? 'It is being rolled out.' : standing.summary;
+  const description = isUnderWay ? 'It is being rolled out.' : listed.summary;
   return withCurrent(before, { commit, of: hasNoRender ? commit : renderRef, state, description });
 }
 
@@ -114,9 +114,9 @@ function whileSourceFails(release: Release, before: readonly StoredCommit[]): re
     return before;
   if (current.state === 'Failed' || isQueued(said.reason)) return before;
   const reason = (isApplied && said.status === 'True' ? 'Applied' : said.reason) as ReadyReason;
-  const standing = standingOf(release, { reason, message: summaryOf(release, reason) });
-  const description = standing.summary;
-  if (isFailing(standing, status)) return withCurrent(before, { ...current, state: 'Failed', description });
+  const listed = listedStateOf(release, { reason, message: summaryOf(release, reason) });
+  const description = listed.summary;
+  if (isFailing(listed, status)) return withCurrent(before, { ...current, state: 'Failed', description });
   const isReady = reason === 'Applied' && status.lastSuccessful?.renderRef === current.of;
   return isReady ? withCurrent(before, { ...current, state: 'Succeeded', description }) : before;
 }

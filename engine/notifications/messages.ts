@@ -17,11 +17,11 @@ export function isWanted({ events }: { events?: readonly string[] }, { event }: 
 
 export function releaseMessage(release: Release, news: ReleaseNews): Message {
   const { name, namespace = '' } = release.metadata;
-  const { event, title, summary, details, remedies, standing } = news;
+  const { event, title, summary, details, remedies, listed } = news;
   const why = `kubectl convoy release why ${name} -n ${namespace}`;
   const lines = [
     `Release ${name} in ${namespace}: ${title}`,
-    ...(event === 'Recovered' && standing !== undefined ? [`It has recovered. ${summary}`] : [summary]),
+    ...(event === 'Recovered' && listed !== undefined ? [`It has recovered. ${summary}`] : [summary]),
     ...firstLines(details, MAX_DETAILS).map(
       (line) => `  ${line.slice(0, MAX_LINE)}${line.length > MAX_LINE ? '…' : ''}`,
     ),
@@ -29,7 +29,7 @@ export function releaseMessage(release: Release, news: ReleaseNews): Message {
     ...(event === 'Failed' && !remedies.includes(why) ? ['For the state now:', why] : []),
   ];
   const text = lines.map(withoutControls).join('\n');
-  const { state, reason } = standing ?? {};
+  const { state, reason } = listed ?? {};
   const { renderRef, revision } = versionIn(release, reason) ?? {};
   return {
     event,

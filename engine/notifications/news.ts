@@ -4,8 +4,15 @@ import type { AllowedDrift, Notified, Release, ReleaseEvent, ReleaseStatus } fro
 import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { hasStrandedFailure } from '../status/stranded.ts';
-import { patientOf, remedyFor } from '../summary/remedies.ts';
-import { detailsIn, isFailing, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
+import { remedyFactsOf, remedyFor } from '../summary/remedies.ts';
+import {
+  detailsIn,
+  isFailing,
+  isOver,
+  type ListedState,
+  listedStateOf,
+  STATES,
+} from '../summary/listedState.ts';
 import { commitsOfRelease, wantsCommits } from './commits.ts';
 import { isQueued } from '../summary/reasons.ts';
 
@@ -20,7 +27,7 @@ export interface ReleaseNews {
   details: string[];
   /** Lines that begin with `kubectl ` are commands. */
   remedies: string[];
-  standing?: Standing;
+  listed?: ListedState;
 }
 
 /** A render that fails again after its recovery, or after another failure, is announced again, but not sooner than this after the last time. */
@@ -38,10 +45,10 @@ export function withNews(
   const ready = conditionOf(status.conditions, 'Ready');
   if ((spec.notifications ?? []).length === 0 || ready === undefined) return { status, news: [] };
   const release = { metadata, spec, status } as Release;
-  const standing = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
+  const listed = listedStateOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
   const known = before ?? { failures: [], failing: false };
   const failure = [
-    ...(isFailing(standing, status) ? [failureId(status, standing)] : []),
+    ...(isFailing(listed, status) ? [failureId(status, listed)] : []),
     ...(hasStrandedFailure(release) ? [`after ${status.stranded?.renderRef.slice(7, 19) ?? ''}`] : []),
   ];
   const { notified, events, ...due } =
@@ -50,7 +57,7 @@ export function withNews(
       : failure.length > 0
         ? afterFailure(known, failure.join(' '), now)
         : { notified: known, events: [] };
-  const news = events.map((event) => ({ event, ...told(release, standing, ready.message) }));
+  const news = events.map((event) => ({ event, ...told(release, listed, ready.message) }));
   const commits = wantsCommits(spec) ? [...commitsOfRelease(release, stored)] : [];
   return { status: { ...status, notified, ...(commits.length > 0 && { commits }) }, news, ...due };
 }
@@ -84,7 +91,7 @@ function afterFailure(known: Notified, failure: string, now: Date): Decision {
 /** A source that gives no render leaves the last one in the status. */
 function failureId(
   { lastAttempted, lastSuccessful, source, rollout }: ReleaseStatus,
-  { reason, state }: Standing,
+  { reason, state }: ListedState,
 ): string {
   if (isQueued(reason)) return lastSuccessful?.renderRef ?? '';
   const { renderRef = '', failure } = lastAttempted ?? {};
@@ -95,8 +102,8 @@ function failureId(
 }
 
 /** The parts of `release why` that need no request. */
-function told(release: Release, standing: Standing, message: string): Omit<ReleaseNews, 'event'> {
-  const { state, summary, reason = 'Applied' } = standing;
+function told(release: Release, listed: ListedState, message: string): Omit<ReleaseNews, 'event'> {
+  const { state, summary, reason = 'Applied' } = listed;
   const { rollout } = release.status ?? {};
   const hasFailed =
     release.spec.pin === undefined && (rollout?.state === 'Failed' || rollout?.state === 'RolledBack');
@@ -106,7 +113,7 @@ function told(release: Release, standing: Standing, message: string): Omit<Relea
   const details = lines.filter(
     (line, at) => line !== '' && !lines.slice(0, at).some((said) => said.includes(line)),
   );
-  const remedies = remedyFor(isOver(release, reason) ? 'RolloutFailed' : reason, patientOf(release));
+  const remedies = remedyFor(isOver(release, reason) ? 'RolloutFailed' : reason, remedyFactsOf(release));
   const edits = (release.status?.allowedDrift ?? []).map(
     (one) => `edits of ${fieldsText(one)} stay until ${one.until}: ${excuseText(one)}`,
   );
@@ -115,7 +122,7 @@ function told(release: Release, standing: Standing, message: string): Omit<Relea
     summary,
     details: [...edits, ...details],
     remedies,
-    standing,
+    listed,
   };
 }
 

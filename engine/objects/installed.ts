@@ -25,7 +25,7 @@ export function isRestoredByVelero({ metadata }: Pick<KubeObject, 'metadata'>): 
 const TELLING = ['Secret', 'Service', 'DaemonSet', 'Deployment', 'StatefulSet'];
 
 /** The few objects that are read to find an installation. Their kinds take turns, since a restore brings kind after kind. */
-export function witnessesAmong<T extends { kind: string }>(objects: readonly T[], most = 20): T[] {
+export function sampleOf<T extends { kind: string }>(objects: readonly T[], most = 20): T[] {
   return [...Map.groupBy(objects, ({ kind }) => kind).values()]
     .flatMap((ofKind) => ofKind.map((object, turn) => ({ object, turn })))
     .sort((a, b) => a.turn - b.turn || TELLING.indexOf(b.object.kind) - TELLING.indexOf(a.object.kind))

@@ -97,8 +97,8 @@ export interface SourceObject {
   /** See TextFile. */
   madeBy?: 'kustomize' | 'helm' | 'sops' | undefined;
   /** Set for the objects of a chart. */
-  occasion?: Occasion | undefined;
+  helmAction?: HelmAction | undefined;
 }
 
 /** What a render of a chart is for Helm. `deleteHooks`: the Release asks for them. */
-export type Occasion = Pick<ChartRender, 'revision' | 'hooks' | 'format'> & { deleteHooks?: boolean };
+export type HelmAction = Pick<ChartRender, 'revision' | 'hooks' | 'format'> & { deleteHooks?: boolean };

@@ -32,6 +32,7 @@ import { type Operated, operatedIn } from './operators.ts';
 import { targets } from '../mutations/target.ts';
 import type { Sharing } from '../drift/definitions.ts';
 import { ALL_FIELDS } from '../drift/besideEdits.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /**
  * Returns the Services behind a webhook configuration or APIService, if the render applies them in the same wave or
@@ -200,7 +201,7 @@ export function sparedIn({ allowed, yielded, steered }: PlannedObject): string[]
 
 /** The plan with the fields of `spec.syncPolicy.ignoreFields` and of `status.allowedDrift`. */
 export function withIgnoredFields(plan: Plan, { spec, status }: Pick<Release, 'spec' | 'status'>): Plan {
-  const { ignoreFields = [] } = spec.syncPolicy ?? {};
+  const { ignoreFields } = policyOf({ spec });
   const { allowedDrift = [] } = status ?? {};
   if (ignoreFields.length + allowedDrift.length === 0) return plan;
   const allowances = Map.groupBy(allowedDrift, keyString);

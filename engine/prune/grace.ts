@@ -2,6 +2,7 @@ import { parseDuration } from '../../api/duration.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
+import { policyOf } from '../objects/policy.ts';
 
 // `syncPolicy.prune.grace` (docs/reference/deletion.md, "The grace").
 
@@ -10,7 +11,7 @@ export function graceMsOf(
   { spec }: Pick<Release, 'spec'>,
   inheritedMs = parseDuration(DEFAULTS.pruneGrace) ?? 0,
 ): number {
-  return parseDuration(spec.syncPolicy?.prune?.grace ?? '') ?? inheritedMs;
+  return policyOf({ spec }).graceMs ?? inheritedMs;
 }
 
 /** Whether another Release may adopt an object, although the inventory lists it. */

@@ -11,24 +11,24 @@ import type { Neighbor } from './snapshot.ts';
 // Which Releases could want an object that leaves another one (docs/reference/deletion.md, "Who is asked").
 
 /** What can make Releases. */
-export type Maker = Release | ReleaseSet;
+export type ReleaseOrSet = Release | ReleaseSet;
 
 export function sourcesOf({ spec: { source, content } }: Pick<Release, 'spec'>): Source[] {
   return [source, content?.helm?.valuesSource].filter((one) => one !== undefined);
 }
 
-const origins = new WeakMap<Maker, string[]>();
+const origins = new WeakMap<ReleaseOrSet, string[]>();
 
 /** The repositories that it reads. A ConfigMap, a Secret or a source of Flux is a repository of its namespace. */
-function originsOf(maker: Maker): string[] {
-  return origins.getOrInsertComputed(maker, () =>
-    (maker.kind === 'Release' ? sourcesOf(maker) : sourcesNamedIn(maker)).flatMap((source) => {
+function originsOf(creator: ReleaseOrSet): string[] {
+  return origins.getOrInsertComputed(creator, () =>
+    (creator.kind === 'Release' ? sourcesOf(creator) : sourcesNamedIn(creator)).flatMap((source) => {
       const origin = originOf(source);
       return origin === undefined
         ? []
         : hasAddress(source)
           ? origin
-          : `${maker.metadata.namespace ?? ''} ${origin}`;
+          : `${creator.metadata.namespace ?? ''} ${origin}`;
     }),
   );
 }
@@ -39,7 +39,7 @@ function sourcesNamedIn({ spec = {} }: KubeObject): Source[] {
   return [...urls].map((url) => (url.startsWith('oci://') ? { oci: { url } } : { git: { url } }));
 }
 
-export function sharesRepository(one: Maker, other: Maker): boolean {
+export function sharesRepository(one: ReleaseOrSet, other: ReleaseOrSet): boolean {
   return originsOf(one).some((origin) => originsOf(other).includes(origin));
 }
 
@@ -54,34 +54,35 @@ export function namesRepository(manifest: KubeObject, release: Release): boolean
 
 /** The Releases and sets of a cluster, and who has made whom. It goes by labels, which only decide who is asked. */
 export class Families {
-  readonly #makers = new Map<string, Maker>();
+  readonly #creators = new Map<string, ReleaseOrSet>();
 
-  constructor(makers: readonly Maker[]) {
-    for (const one of makers) this.#makers.set(`${one.kind} ${labelsOf(storeKey(one))}`, one);
+  constructor(creators: readonly ReleaseOrSet[]) {
+    for (const one of creators) this.#creators.set(`${one.kind} ${labelsOf(storeKey(one))}`, one);
   }
 
-  find(object: KubeObject): Maker | undefined {
-    return this.#makers.get(`${object.kind} ${labelsOf(storeKey(object))}`);
+  find(object: KubeObject): ReleaseOrSet | undefined {
+    return this.#creators.get(`${object.kind} ${labelsOf(storeKey(object))}`);
   }
 
-  /** The one that has made it, then the maker of that one, and so on. */
-  ancestorsOf(child: Maker): Maker[] {
+  /** The one that has made it, then the creator of that one, and so on. */
+  ancestorsOf(child: ReleaseOrSet): ReleaseOrSet[] {
     const line = new Set([this.find(child) ?? child]);
     for (const { metadata } of line) {
-      const ofSet = this.#makers.get(
+      const ofSet = this.#creators.get(
         `ReleaseSet ${metadata.namespace ?? ''}/${metadata.labels?.[SET_LABEL] ?? ''}`,
       );
-      const maker = ofSet ?? this.#makers.get(`Release ${labelledOwner({ metadata })}`);
-      if (maker !== undefined) line.add(maker);
+      const creator = ofSet ?? this.#creators.get(`Release ${labelledOwner({ metadata })}`);
+      if (creator !== undefined) line.add(creator);
     }
     return [...line].slice(1);
   }
 
   /** Those that a change of this Release may have changed too: of its namespace, its repository or its family, and all that these make. */
-  near(release: Release): Maker[] {
+  near(release: Release): ReleaseOrSet[] {
     const family = new Set([release, ...this.ancestorsOf(release)].map(({ metadata }) => metadata.uid));
-    const isRelated = (one: Maker): boolean => family.has(one.metadata.uid) || sharesRepository(one, release);
-    return [...this.#makers.values()].filter(
+    const isRelated = (one: ReleaseOrSet): boolean =>
+      family.has(one.metadata.uid) || sharesRepository(one, release);
+    return [...this.#creators.values()].filter(
       (one) =>
         one.metadata.deletionTimestamp === undefined &&
         (one.metadata.namespace === release.metadata.namespace ||
@@ -91,7 +92,7 @@ export class Families {
   }
 
   /** Those that have made any of these. */
-  makersOf(children: readonly Maker[]): Set<Maker> {
+  creatorsOf(children: readonly ReleaseOrSet[]): Set<ReleaseOrSet> {
     return new Set(children.flatMap((child) => this.ancestorsOf(child)));
   }
 }
@@ -120,20 +121,22 @@ export function hasGoneBack({ spec, status }: Release): boolean {
 }
 
 /** When its spec was last written, in milliseconds since the epoch. */
-export function writtenAt(maker: Maker): number {
-  const times = managedFieldsOf(maker).flatMap(({ time, fieldsV1 }) =>
+export function writtenAt(creator: ReleaseOrSet): number {
+  const times = managedFieldsOf(creator).flatMap(({ time, fieldsV1 }) =>
     fieldsV1?.['f:spec'] === undefined ? [] : time,
   );
-  return Math.max(...[maker.metadata.creationTimestamp, ...times].map((time = '') => Date.parse(time) || 0));
+  return Math.max(
+    ...[creator.metadata.creationTimestamp, ...times].map((time = '') => Date.parse(time) || 0),
+  );
 }
 
 /** When the input of one that cannot answer has last changed; Infinity if its status does not show a failure or a hold yet. */
-export function changedAt(maker: Maker): number {
-  const ready = conditionOf(maker.status?.conditions, 'Ready');
-  const { failure, at } = (maker.kind === 'Release' ? maker.status?.lastAttempted : undefined) ?? {};
+export function changedAt(creator: ReleaseOrSet): number {
+  const ready = conditionOf(creator.status?.conditions, 'Ready');
+  const { failure, at } = (creator.kind === 'Release' ? creator.status?.lastAttempted : undefined) ?? {};
   const isKnown = ready?.status === 'False' || ready?.reason === 'Pinned';
   const since = failure === undefined ? ready?.lastTransitionTime : at;
-  return isKnown ? Math.max(writtenAt(maker), Date.parse(since ?? '') || 0) : Infinity;
+  return isKnown ? Math.max(writtenAt(creator), Date.parse(since ?? '') || 0) : Infinity;
 }
 
 /** The commits or digests in a revision such as `main@sha1:…`: that of the source, then that of the values. */

@@ -4,15 +4,15 @@ import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { addressesIn, holdsAddress } from '../plan/denials.ts';
 import { userOf } from '../plan/successors.ts';
 import { pruneCommand } from '../status/unpruned.ts';
-import { asNeighbor, type Maker } from './neighbors.ts';
-import type { Wishes } from './wishes.ts';
+import { asNeighbor, type ReleaseOrSet } from './neighbors.ts';
+import type { WantedObjects } from './wantedObjects.ts';
 
 export type Overlap = NonNullable<ReleaseStatus['overlaps']>[number];
 
 /** The grace in which a Release runs. */
 export interface Grace {
   /** The parent or set that waits for it. */
-  remover: Maker;
+  remover: ReleaseOrSet;
   /** The Release that it has removed: this one, or a parent of it. */
   top: Release;
   since: string;
@@ -26,7 +26,7 @@ export interface Removed {
 }
 
 /** What the last render of another Release has. */
-type Rendered = Pick<Wishes, 'renderRef' | 'keys' | 'mounts'>;
+type Rendered = Pick<WantedObjects, 'renderRef' | 'keys' | 'mounts'>;
 
 /** A workload that the other Release takes over is no second one. */
 function sharedClaim({ manifests }: Removed, { keys, mounts }: Rendered): ObjectKey | undefined {

@@ -1,12 +1,12 @@
-import type { Release } from '../../api/release.ts';
-import type { Maker } from './neighbors.ts';
+import type { ReleaseOrSet } from './neighbors.ts';
+import { policyOf } from '../objects/policy.ts';
 
 // Whether a Release is going away, from the line of those that have made it.
 
 /** How a Release or set stands with the one that has made it. */
 export interface Link {
-  child: Maker;
-  parent: Maker;
+  child: ReleaseOrSet;
+  parent: ReleaseOrSet;
   /** The parent no longer has the child, or is being deleted. */
   hasLeft: boolean;
   /** The parent will not delete the child: it is marked as kept, or another parent wants it. */
@@ -35,10 +35,6 @@ export function isPruned(line: readonly Link[]): boolean {
 }
 
 /** Whether the deletion of a Release or set leaves what it has made. */
-function keepsChildren(maker: Maker): boolean {
-  return maker.kind === 'ReleaseSet' || keepsObjects(maker);
-}
-
-export function keepsObjects({ spec }: Release): boolean {
-  return spec.syncPolicy?.deletionPolicy === 'Orphan';
+function keepsChildren(creator: ReleaseOrSet): boolean {
+  return creator.kind === 'ReleaseSet' || policyOf(creator).keepsObjects;
 }

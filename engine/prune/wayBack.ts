@@ -1,6 +1,6 @@
 // What an automatic rollback can still bring back (docs/reference/deletion.md, "Storage that a rollback may need").
 import type { Release } from '../../api/release.ts';
-import { rollsBack } from '../rollout/rollout.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /** Ends the reason of such a wait. Other waits for a grace can have no end either, as during a pin. */
 export const MAY_RETURN = 'an automatic rollback may still need it';
@@ -18,7 +18,7 @@ export function wayBackOf(
   renderRef: string,
 ): WayBack {
   const { lastHealthy, probation } = status;
-  const targets = rollsBack(spec.failurePolicy?.rollback) ? [lastHealthy, probation?.previous] : [];
+  const targets = policyOf({ spec }).rollsBack ? [lastHealthy, probation?.previous] : [];
   const renderRefs = targets.flatMap((one) =>
     one === undefined || one.renderRef === renderRef ? [] : one.renderRef,
   );

@@ -1,11 +1,4 @@
-import {
-  type ChartPhase,
-  HOOK,
-  PRUNE,
-  SYNC_STRATEGY,
-  SYNC_WAVE,
-  UPDATE_POLICY,
-} from '../../api/annotations.ts';
+import { PRUNE } from '../../api/annotations.ts';
 import { describe, isNamespace, keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import {
   deletePoliciesOf,
@@ -13,25 +6,25 @@ import {
   isInCrds,
   RESOURCE_POLICY,
   runsToEnd,
-  weightOf,
 } from '../objects/helmAnnotations.ts';
 import { fieldsOf } from '../drift/definitions.ts';
-import type { Occasion, SourceObject } from '../objects/kubeObject.ts';
+import type { HelmAction, SourceObject } from '../objects/kubeObject.ts';
 import { isMap } from '../objects/value.ts';
 import { isDefinition } from '../objects/types.ts';
-import { annotate, markHook } from './markHook.ts';
+import { annotate } from './markHook.ts';
+import {
+  AT_DELETION,
+  AT_ROLLBACK,
+  DELETE,
+  type Due,
+  isJob,
+  markPhases,
+  ROLLBACK,
+  SYNC,
+} from './helmPhases.ts';
+import { asInFormat2 } from './legacy/chartOfFormat2.ts';
 
-const BEFORE = ['pre-install', 'pre-upgrade'];
-const SYNC = [...BEFORE, 'post-install', 'post-upgrade'];
-const DELETE = ['pre-delete', 'post-delete'];
-const ROLLBACK = ['pre-rollback', 'post-rollback'];
-
-/** The hooks of Helm that each phase runs. */
-type Due = Partial<Record<ChartPhase, readonly string[]>>;
-
-const AT_DELETION = { preDelete: ['pre-delete'], postDelete: ['post-delete'] };
-const AT_ROLLBACK = { preRollback: ['pre-rollback'], postRollback: ['post-rollback'] };
-const AT_SYNC: Readonly<Record<NonNullable<Occasion['hooks']>, Due>> = {
+const AT_SYNC: Readonly<Record<NonNullable<HelmAction['hooks']>, Due>> = {
   Install: { preSync: ['pre-install'], postSync: ['post-install'] },
   Upgrade: { preSync: ['pre-upgrade'], postSync: ['post-upgrade'] },
   UpgradeAndPostInstall: { preSync: ['pre-upgrade'], postSync: ['post-install', 'post-upgrade'] },
@@ -46,9 +39,9 @@ export function adoptCharts(sources: SourceObject[], warnings: string[]): Source
   const ofCharts = sources.filter(({ madeBy }) => madeBy === 'helm');
   if (ofCharts.length === 0) return sources;
   const others = sources.filter(({ madeBy }) => madeBy !== 'helm');
-  const known = ofCharts.filter(({ object, where, occasion }) => {
+  const known = ofCharts.filter(({ object, where, helmAction }) => {
     // What was rendered in an earlier format must give the same objects.
-    const isCurrent = occasion?.format !== undefined;
+    const isCurrent = helmAction?.format !== undefined;
     const { annotations = {} } = object.metadata;
     if (isCurrent && helmPhasesOf(object).length > 0)
       annotations['helm.sh/hook'] = annotations['helm.sh/hook']?.toLowerCase() ?? '';
@@ -63,8 +56,8 @@ export function adoptCharts(sources: SourceObject[], warnings: string[]): Source
     );
     return false;
   });
-  const earlier = known.filter(({ occasion }) => occasion?.hooks === undefined);
-  const current = known.filter(({ occasion }) => occasion?.hooks !== undefined);
+  const earlier = known.filter(({ helmAction }) => helmAction?.hooks === undefined);
+  const current = known.filter(({ helmAction }) => helmAction?.hooks !== undefined);
   return [...others, ...asInFormat2(earlier), ...withoutSecondCopies(oneOfEach(current.filter(adopt)))];
 }
 
@@ -108,15 +101,15 @@ function withoutSecondCopies(sources: readonly SourceObject[]): SourceObject[] {
 }
 
 /** @returns whether the object is part of this install or upgrade */
-function adopt({ object, where, occasion }: SourceObject): boolean {
+function adopt({ object, where, helmAction }: SourceObject): boolean {
   const phases = helmPhasesOf(object);
   const isSync = phases.some((phase) => SYNC.includes(phase));
   if (isInCrds(where) || (isSync && isForOthers(object))) annotate(object, { [PRUNE]: 'disabled' });
   else if (phases.length > 0)
     return markPhases(object, {
-      ...AT_SYNC[occasion?.hooks ?? 'None'],
+      ...AT_SYNC[helmAction?.hooks ?? 'None'],
       ...AT_DELETION,
-      ...(occasion?.format !== undefined && AT_ROLLBACK),
+      ...(helmAction?.format !== undefined && AT_ROLLBACK),
     });
   return true;
 }
@@ -124,58 +117,6 @@ function adopt({ object, where, occasion }: SourceObject): boolean {
 /** A type or a Namespace that stays is an ordinary object, since other objects need it. */
 function isForOthers(object: KubeObject): boolean {
   return isDefinition(object) || (isNamespace(keyOf(object)) && isLastingHook(object));
-}
-
-/** @returns whether it runs in any phase */
-function markPhases(object: KubeObject, due: Due): boolean {
-  const named = helmPhasesOf(object);
-  return markHook(object, { runsAt: (phase) => named.some((name) => due[phase]?.includes(name)) });
-}
-
-/**
- * Gives the objects that format 2 made of a chart, so that an upgrade of Convoy changes none. Jobs are lifecycle hooks. If other objects
- * come before the installation, all of them are the first waves.
- */
-function asInFormat2(sources: readonly SourceObject[]): SourceObject[] {
-  const isIn = (phases: readonly string[], { object }: SourceObject): boolean =>
-    helmPhasesOf(object).some((phase) => phases.includes(phase));
-  const kept = sources.filter((source) => helmPhasesOf(source.object).length === 0 || isIn(SYNC, source));
-  const atDeletion = sources
-    .filter((source) => source.occasion?.deleteHooks === true && isIn(DELETE, source))
-    .map((source) => ({ ...source, object: { ...source.object, metadata: { ...source.object.metadata } } }))
-    .filter(({ object }) => markPhases(object, AT_DELETION));
-  const before = kept.filter((source) => isIn(BEFORE, source));
-  const needsWaves = before.some(({ object }) => !isJob(object));
-  if (needsWaves) makeWaves(kept, before);
-  for (const source of kept) {
-    const { object } = source;
-    if (!isJob(object) || !isIn(SYNC, source) || (needsWaves && before.includes(source))) continue;
-    annotate(object, {
-      [HOOK]: before.includes(source) ? 'preSync' : 'postSync',
-      [SYNC_WAVE]: String(weightOf(object)),
-    });
-  }
-  return [...kept, ...atDeletion];
-}
-
-/** A wave for each weight, before all other waves. */
-function makeWaves(all: readonly SourceObject[], before: readonly SourceObject[]): void {
-  const others = all.filter((source) => !before.includes(source)).map(({ object }) => object);
-  const first = Math.min(
-    0,
-    ...others.map(({ metadata }) => Number(metadata.annotations?.[SYNC_WAVE] ?? 0) || 0),
-  );
-  const weights = [...new Set(before.map(({ object }) => weightOf(object)))].sort((a, b) => a - b);
-  for (const object of others.filter(({ kind }) => kind === 'CustomResourceDefinition'))
-    annotate(object, { [SYNC_WAVE]: String(first - weights.length) });
-  for (const { object } of before) {
-    annotate(object, { [SYNC_WAVE]: String(first - weights.length + weights.indexOf(weightOf(object))) });
-    if (isJob(object)) annotate(object, { [SYNC_STRATEGY]: 'waitForHealthy', [UPDATE_POLICY]: 'Recreate' });
-  }
-}
-
-function isJob({ apiVersion, kind }: KubeObject): boolean {
-  return kind === 'Job' && apiVersion.startsWith('batch/');
 }
 
 /** Whether Helm would never delete the object, such as a Secret that a chart only makes at its install. */

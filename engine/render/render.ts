@@ -217,9 +217,9 @@ function readObjects(texts: readonly TextFile[], isArgo: boolean, run: Run): Sou
   const nameHook = hookNamer({ isArgo });
   let characters = 0;
   const sources: SourceObject[] = [];
-  for (const { path: own, formerPath = own, text, madeBy, occasion } of texts) {
+  for (const { path: own, formerPath = own, text, madeBy, helmAction } of texts) {
     // What was rendered in an earlier format must give the same objects.
-    const path = occasion?.format === undefined ? formerPath : own;
+    const path = helmAction?.format === undefined ? formerPath : own;
     characters += text.length;
     if (characters > limits.text) {
       throw tooLarge(
@@ -231,9 +231,9 @@ function readObjects(texts: readonly TextFile[], isArgo: boolean, run: Run): Sou
     try {
       const documents = parseYaml(text, path, { ...limits, isLenient: madeBy === 'helm' });
       for (const { value } of documents) nameHook(value);
-      if (occasion?.format !== undefined) for (const { value } of documents) passHookToItems(value);
+      if (helmAction?.format !== undefined) for (const { value } of documents) passHookToItems(value);
       for (const source of toObjects(documents, path, limits, warnings))
-        sources.push(withCleanMetadata({ ...source, madeBy, occasion }));
+        sources.push(withCleanMetadata({ ...source, madeBy, helmAction }));
     } catch (error) {
       problems.absorb(error);
     }

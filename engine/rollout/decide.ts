@@ -1,6 +1,7 @@
 import { formatDuration } from '../../api/duration.ts';
 import { onWaveFailure } from '../waves/gate.ts';
-import { allHealthy, anyUnhealthy, type Rollout, rollsBack, type Situation } from './rollout.ts';
+import { allHealthy, anyUnhealthy, type Rollout, type Situation } from './rollout.ts';
+import { rollsBack } from '../objects/policy.ts';
 
 /** Which render a reconcile applies. */
 export type Wanted =

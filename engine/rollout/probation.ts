@@ -1,9 +1,8 @@
-import { parseDuration } from '../../api/duration.ts';
 import type { Release, ReleaseSpec, ReleaseStatus, RenderRecord } from '../../api/release.ts';
 import { crashLoopOf } from '../pods/crashes.ts';
 import type { Pod } from '../pods/podStatus.ts';
 import { revisionOf } from '../pods/workload.ts';
-import { rollsBack } from './rollout.ts';
+import { policyOf } from '../objects/policy.ts';
 
 // A healthy version can still fail until its deadline, if its pods keep crashing (docs/reference/rollout.md, "Pods that crash later").
 // Times are in milliseconds since the epoch.
@@ -28,8 +27,9 @@ export interface Trial {
 }
 
 /** The deadline, if the Release rolls back at it. */
-function deadlineOf({ failurePolicy, healthAssessment }: ReleaseSpec): number | undefined {
-  return rollsBack(failurePolicy?.rollback) ? parseDuration(healthAssessment?.deadline ?? '') : undefined;
+function deadlineOf(spec: ReleaseSpec): number | undefined {
+  const { rollsBack, deadlineMs } = policyOf({ spec });
+  return rollsBack ? deadlineMs : undefined;
 }
 
 /**

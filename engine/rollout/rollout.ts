@@ -1,6 +1,6 @@
 import type { StateCounts } from '../health/assessment.ts';
-import { parseDuration } from '../../api/duration.ts';
-import type { FailurePolicy, RolloutStatus, SyncPolicy, Release } from '../../api/release.ts';
+import type { RolloutStatus, SyncPolicy } from '../../api/release.ts';
+import { type RollbackPolicy } from '../objects/policy.ts';
 
 /**
  * Whether every object of the render is Healthy, according to an assessment for this render. True if there are no
@@ -19,8 +19,6 @@ export function allHealthy(health: RolloutHealth | undefined, renderRef: string)
 export function anyUnhealthy(health: RolloutHealth | undefined, renderRef: string): boolean {
   return health?.renderRef === renderRef && health.counts.progressing + health.counts.degraded > 0;
 }
-
-export type RollbackPolicy = NonNullable<FailurePolicy['rollback']>;
 
 /** `status.rollout` with its time in epoch milliseconds. */
 export interface Rollout {
@@ -84,11 +82,6 @@ export interface Situation {
   now: number;
 }
 
-/** Whether the policy allows a rollback at the deadline. */
-export function rollsBack(rollback: RollbackPolicy | undefined): boolean {
-  return rollback === 'OnReleaseFailure' || rollback === 'OnWaveFailure';
-}
-
 /**
  * Returns the render that a rollback would apply, according to the status. The caller has to check that the render
  * store contains it.
@@ -98,9 +91,4 @@ export function rollbackTarget(lastHealthy: string | undefined, failed: string):
   if (lastHealthy === undefined) return { none: 'no render of this Release has been healthy before' };
   if (lastHealthy === failed) return { none: 'it is itself the last healthy render' };
   return { renderRef: lastHealthy };
-}
-
-/** How long a rollout may take. */
-export function deadlineMsOf({ spec }: Release): number | undefined {
-  return parseDuration(spec.healthAssessment?.deadline ?? '');
 }

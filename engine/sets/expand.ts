@@ -11,6 +11,7 @@ import { compileTemplate, compileValue, type Scope, type Template, type Variable
 import { Budget, BudgetError } from './budget.ts';
 import { ExpansionError } from './errors.ts';
 import { markOfSet } from '../source/fetches.ts';
+import { valueAt } from '../objects/pointer.ts';
 
 /** A generator with its expressions replaced. */
 export type Query = Omit<SetGenerator, 'as'>;
@@ -231,6 +232,8 @@ function releaseOf(
     throw new ExpansionError(
       'spec.application: the result is not a text of 1 to 253 characters: use a name, such as app.name',
     );
+  // The spec of a template is not validated yet.
+  const written = valueAt(spec, '/failurePolicy');
   return {
     apiVersion: API_VERSION,
     kind: 'Release',
@@ -247,9 +250,7 @@ function releaseOf(
     // The API server adds this default, and the result must not look like an edit.
     spec: {
       ...spec,
-      ...(isMap(spec.failurePolicy) && {
-        failurePolicy: { rollback: DEFAULTS.rollback, ...spec.failurePolicy },
-      }),
+      ...(isMap(written) && { failurePolicy: { rollback: DEFAULTS.rollback, ...written } }),
     },
   };
 }

@@ -3,7 +3,7 @@ import { conditionOf } from '../status/conditions.ts';
 import { dependenciesOf } from '../waves/dependencies.ts';
 import { isHeld, type Ledger, namesIn } from './record.ts';
 import { hasClaimed, homeOf, isOtherApplication, siteOf } from './siblings.ts';
-import { nameOf, type Scene } from './situation.ts';
+import { nameOf, type SetFacts } from './situation.ts';
 import { waitsForOthers } from '../summary/reasons.ts';
 
 // The Releases that the deletion of an orphan waits for (docs/reference/sets.md, "Deleting").
@@ -15,7 +15,12 @@ const reasonOf = ({ status }: Release): string => conditionOf(status?.conditions
 
 /** An heir is missing or has not begun to apply, or it is another application that has not rendered its latest content. */
 export function heirsOf(
-  { set: { spec }, latest, members, ledger }: Pick<Scene, 'set' | 'latest' | 'members'> & { ledger?: Ledger },
+  {
+    set: { spec },
+    latest,
+    members,
+    ledger,
+  }: Pick<SetFacts, 'set' | 'latest' | 'members'> & { ledger?: Ledger },
   due: readonly Release[],
 ): Map<string, readonly string[]> {
   if (due.length === 0) return new Map();

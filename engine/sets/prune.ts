@@ -8,11 +8,11 @@ import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { allowed } from '../fleet/evidence/budget.ts';
 import { asNeighbor } from '../prune/neighbors.ts';
 import { type LeavingEntry, NO_SURROUNDINGS, type Snapshot } from '../prune/snapshot.ts';
-import { decideLeaving, type Verdict } from '../prune/verdict.ts';
+import { decideLeaving, type LeavingVerdict } from '../prune/verdict.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { dependentsAmong, heirsOf } from './heirs.ts';
 import type { Ledger } from './record.ts';
-import { nameOf, type Scene } from './situation.ts';
+import { nameOf, type SetFacts } from './situation.ts';
 import { closureAt } from '../time/windows.ts';
 
 const HOUR_MS = 3_600_000;
@@ -35,7 +35,9 @@ export interface Pruning {
   closure?: string | undefined;
 }
 
-type Input = Pick<Scene, 'set' | 'latest' | 'members' | 'orphans' | 'graceMs' | 'now'> & { ledger?: Ledger };
+type Input = Pick<SetFacts, 'set' | 'latest' | 'members' | 'orphans' | 'graceMs' | 'now'> & {
+  ledger?: Ledger;
+};
 
 const idOf = ({ metadata: { uid = '' } }: Release): string => uid.slice(0, 13);
 
@@ -113,7 +115,7 @@ function verdictOn(
   { now }: Input,
   { orphan, entry }: { orphan: Release; entry: LeavingEntry },
   known: Partial<Snapshot>,
-): Verdict | undefined {
+): LeavingVerdict | undefined {
   const key = keyString(entry);
   return decideLeaving([entry], {
     ...{ ...NO_SURROUNDINGS, release: { metadata: orphan.metadata, spec: {} }, manifests: [], relatives: [] },
@@ -169,10 +171,10 @@ function withinLimit(
 
 function mayGo(input: Input, orphan: Release, heirs: readonly string[] = []): boolean {
   const entry = keyOf(orphan);
-  const silence = { why: 'its turn has not come', touched: new Set([keyString(entry)]) };
+  const noAnswer = { why: 'its turn has not come', touched: new Set([keyString(entry)]) };
   const relatives = heirs
     .flatMap((name) => input.latest.releases.get(name) ?? [])
-    .map((one) => ({ ...asNeighbor(one, orphan), silence }));
+    .map((one) => ({ ...asNeighbor(one, orphan), noAnswer }));
   return verdictOn(input, { orphan, entry }, { relatives })?.is === 'go';
 }
 

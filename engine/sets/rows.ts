@@ -15,10 +15,10 @@ const ORDER: readonly ApplicationRow['state'][] = ['Failed', 'Stopped', 'Rolling
 
 /** `status.applications`: the record for people. Those that need attention come first. */
 export function rowsOf(decision: SetDecision): ApplicationRow[] {
-  const { record, scene } = decision;
+  const { record, facts } = decision;
   if (record === undefined) return [];
   const changing = Map.groupBy(record.changes, ({ name }) => name);
-  const settled = [...scene.applications.keys()].filter((name) => !changing.has(name));
+  const settled = [...facts.applications.keys()].filter((name) => !changing.has(name));
   const rankOf = ({ state }: ApplicationRow): number => ORDER.indexOf(state);
   const worstOf = (changes: readonly Change[]): ApplicationRow[] =>
     changes
@@ -32,30 +32,30 @@ export function rowsOf(decision: SetDecision): ApplicationRow[] {
 
 /** Returns the row of an application without a change. */
 function settledRowIn(decision: SetDecision): (name: string) => ApplicationRow {
-  const { scene, record = {} } = decision;
-  const closure = closureFor(scene, record);
+  const { facts, record = {} } = decision;
+  const closure = closureFor(facts, record);
   const returning = new Set(decision.record?.returning);
   const waysBack = new Map(decision.record?.waysBack);
-  const { completedVersions = [] } = scene.fleet?.status ?? {};
+  const { completedVersions = [] } = facts.fleet?.status ?? {};
   return (name) => {
     const row = { name, ...countsOf(decision, name) };
     if (
       closure === undefined ||
-      scene.applications.get(name)?.some((one) => returning.has(nameOf(one))) !== true
+      facts.applications.get(name)?.some((one) => returning.has(nameOf(one))) !== true
     )
       return defined({
         ...row,
         state: 'Proven',
         lastGood: completedVersions.find((one) => one === waysBack.get(name)),
       });
-    const now = commandFor(scene.set.metadata, 'expedite', name);
+    const now = commandFor(facts.set.metadata, 'expedite', name);
     const message = `it returns to its good content when the windows allow: ${closure.why}; or at once with: ${now}`;
     return { ...row, state: 'Waiting', message: message.slice(0, 1024) };
   };
 }
 
 function countsOf(
-  { scene: { applications, live } }: SetDecision,
+  { facts: { applications, live } }: SetDecision,
   name: string,
 ): Pick<ApplicationRow, 'releases' | 'updated'> {
   const generated = applications.get(name) ?? [];
@@ -66,22 +66,22 @@ function countsOf(
 }
 
 function rowOf(decision: SetDecision, change: Change): ApplicationRow {
-  const { scene, record, waiting } = decision;
+  const { facts, record, waiting } = decision;
   const { name, kind, state, wanted, why, release, goesBack, hasNewer } = change;
-  const gone = wanted.filter(([one]) => !scene.live.has(one)).length;
+  const gone = wanted.filter(([one]) => !facts.live.has(one)).length;
   const row = {
     name,
     ...(kind === 'Deletion' ? { releases: wanted.length, updated: gone } : countsOf(decision, name)),
   };
   if (state !== 'Open') {
-    const { currentVersion } = scene.fleet?.status ?? {};
-    const earlier = scene.revisions.get(currentVersion ?? '')?.releases;
+    const { currentVersion } = facts.fleet?.status ?? {};
+    const earlier = facts.revisions.get(currentVersion ?? '')?.releases;
     const hasLeft = (one: Release): boolean =>
-      scene.live.has(nameOf(one)) &&
+      facts.live.has(nameOf(one)) &&
       earlier?.has(nameOf(one)) === true &&
-      !isSameContent(scene.live.get(nameOf(one)), earlier.get(nameOf(one)));
+      !isSameContent(facts.live.get(nameOf(one)), earlier.get(nameOf(one)));
     const canGoBack =
-      kind === 'Content' && goesBack !== true && scene.applications.get(name)?.some(hasLeft) === true;
+      kind === 'Content' && goesBack !== true && facts.applications.get(name)?.some(hasLeft) === true;
     return defined({
       ...row,
       state,
@@ -94,9 +94,9 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
     });
   }
   if (kind === 'Install') {
-    const failed = installedFirst(scene, change)
+    const failed = installedFirst(facts, change)
       .map(nameOf)
-      .find((one) => [scene.live.get(one)].some((live) => live && outcomeOf(live) === 'failed'));
+      .find((one) => [facts.live.get(one)].some((live) => live && outcomeOf(live) === 'failed'));
     const message = 'its other Releases are created when it is ready in its first wave';
     return defined({
       ...row,
@@ -106,13 +106,13 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
     });
   }
   const { version } = record?.plans[0] ?? {};
-  const course = version !== undefined && change.plan === version ? courseOf(scene, version) : undefined;
+  const course = version !== undefined && change.plan === version ? courseOf(facts, version) : undefined;
   if (course === 'Running') return { ...row, state: 'RollingOut' };
   if (course === 'Outage')
     return defined({
       ...row,
       state: 'Waiting',
-      message: scene.rollout?.status?.pause?.message.slice(0, 1024),
+      message: facts.rollout?.status?.pause?.message.slice(0, 1024),
     });
   return {
     ...row,
@@ -121,11 +121,11 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
   };
 }
 
-function hasHotfix({ scene, record }: SetDecision, change: Change): boolean {
-  const good = scene.revisions.get(record?.good ?? '')?.releases ?? new Map<string, Release>();
+function hasHotfix({ facts, record }: SetDecision, change: Change): boolean {
+  const good = facts.revisions.get(record?.good ?? '')?.releases ?? new Map<string, Release>();
   const command = { verb: 'Expedite', application: change.name } as const;
   return (
     change.state === 'Failed' &&
-    reachOf(command, { good, changes: [change] }, { ...scene, version: undefined }).size > 0
+    reachOf(command, { good, changes: [change] }, { ...facts, version: undefined }).size > 0
   );
 }

@@ -14,7 +14,7 @@ import { isLeftOut, isOwnFleet, outcomeOf } from './situation.ts';
 import { commandFor } from './waysOut.ts';
 import { isOutage } from '../fleet/state/outage.ts';
 
-export type Verdict = readonly [reason: SetReason, message: string];
+export type SetVerdict = readonly [reason: SetReason, message: string];
 type State = 'ready' | 'failed' | 'outdated' | 'missing' | 'progressing';
 
 const NAMED = 5;
@@ -23,7 +23,7 @@ const NAMED = 5;
 export function withVerdict(
   { metadata }: ReleaseSet,
   { hasFailed, ...status }: ReleaseSetStatus,
-  [reason, message]: Verdict,
+  [reason, message]: SetVerdict,
   now: Date,
 ): ReleaseSetStatus {
   const { generation = 0 } = metadata;
@@ -40,8 +40,8 @@ export function withVerdict(
 
 /** A set is ready only if each Release that it generates exists, is up to date, and is ready. */
 export function setStatusOf(decision: SetDecision): ReleaseSetStatus {
-  const { scene, pruning } = decision;
-  const { set, latest, members, orphans, now } = scene;
+  const { facts, pruning } = decision;
+  const { set, latest, members, orphans, now } = facts;
   const applications = rowsOf(decision);
   const revision = decision.record?.plans[0]?.version ?? decision.generated;
   const byName = new Map(members.map((member) => [member.metadata.name, member]));
@@ -83,7 +83,7 @@ export function setStatusOf(decision: SetDecision): ReleaseSetStatus {
   const pinned = members.find(
     (one) => one.spec.pin !== undefined && [generated, revision].includes(revisionNameOf(one)),
   );
-  return withCommits({ ...scene, pinned: pinned?.metadata.name }, judged);
+  return withCommits({ ...facts, pinned: pinned?.metadata.name }, judged);
 }
 
 function stateOf(live: Release | undefined, wanted: Release | undefined): State {
@@ -113,10 +113,10 @@ function named(names: readonly string[]): string {
   return `${count(names.length, 'Release')} (${firstLines(names, NAMED).join(', ')})`;
 }
 
-function verdictOf(decision: SetDecision, summary: Summary): Verdict {
+function verdictOf(decision: SetDecision, summary: Summary): SetVerdict {
   const { those, notReady, orphaned, applications, revision } = summary;
-  const { conflicts, scene } = decision;
-  const { set, fleet, latest } = scene;
+  const { conflicts, facts } = decision;
+  const { set, fleet, latest } = facts;
   if (conflicts.length > 0)
     return ['Conflict', [...firstLines(conflicts, NAMED), 'nothing is written or deleted'].join('\n')];
   const own = fleet !== undefined && isOwnFleet(fleet, set) ? fleet : undefined;
@@ -154,12 +154,12 @@ function verdictOf(decision: SetDecision, summary: Summary): Verdict {
         `revision ${revision}: ${converged?.status === 'False' ? converged.message : 'its rollout begins'}`,
       ),
     ];
-  const ending = scene.orphans
+  const ending = facts.orphans
     .filter(({ metadata }) => metadata.deletionTimestamp !== undefined)
     .map(({ metadata }) => metadata.name);
   if (ending.length > 0) return ['Progressing', says(`waiting for the deletion of ${named(ending.sort())}`)];
   const left = orphaned.length === 0 || notes.length > 0 ? '' : `; no longer generated: ${named(orphaned)}`;
-  const behind = scene.members
+  const behind = facts.members
     .filter((member) => runsAnother(member, latest.releases.get(member.metadata.name)))
     .map(({ metadata }) => metadata.name)
     .sort();
@@ -203,7 +203,7 @@ function dependentsText({ pruning: { dependents } }: SetDecision): string[] {
   );
 }
 
-function graceText({ pruning: { inGrace }, scene: { set } }: SetDecision): string[] {
+function graceText({ pruning: { inGrace }, facts: { set } }: SetDecision): string[] {
   const { namespace = '' } = set.metadata;
   return firstLines(
     [...inGrace].sort(([a], [b]) => (a < b ? -1 : 1)),
@@ -213,7 +213,7 @@ function graceText({ pruning: { inGrace }, scene: { set } }: SetDecision): strin
   );
 }
 
-function approvalText({ pruning, scene: { set, latest } }: SetDecision): string[] {
+function approvalText({ pruning, facts: { set, latest } }: SetDecision): string[] {
   const { pruneApproval } = pruning.status;
   if (pruneApproval === undefined) return [];
   const { unread = [] } = latest;

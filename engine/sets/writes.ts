@@ -6,8 +6,9 @@ import { installedFirst } from './arrivals.ts';
 import { withLiveCommits } from './lostCommits.ts';
 import { isActive } from '../fleet/state/situation.ts';
 import { isHeld, isSameContent, type Ledger } from './record.ts';
-import { isLeftOut, nameOf, type Scene } from './situation.ts';
+import { isLeftOut, nameOf, type SetFacts } from './situation.ts';
 import { closureAt } from '../time/windows.ts';
+import { policyOf } from '../objects/policy.ts';
 
 // What the set writes itself, beside its Fleet. None of it needs a proof: it is good content, or content that the Release has had, or the
 // first wave of an install.
@@ -17,24 +18,24 @@ interface Sources {
   good: Revision;
 }
 
-export function directWrites(scene: Scene, ledger: Ledger, sources: Sources): Release[] {
-  const { live, latest, fleet, isFrozen = false } = scene;
+export function directWrites(facts: SetFacts, ledger: Ledger, sources: Sources): Release[] {
+  const { live, latest, fleet, isFrozen = false } = facts;
   const namesIn = (test: (change: Ledger['changes'][number]) => boolean): Set<string> =>
     new Set(ledger.changes.filter(test).flatMap(({ wanted }) => wanted.map(([name]) => name)));
   const goingBack = namesIn(({ goesBack }) => goesBack === true);
   const installing = new Set(
     ledger.changes.flatMap((one) =>
-      one.kind === 'Install' && !isHeld(one) ? installedFirst(scene, one).map(nameOf) : [],
+      one.kind === 'Install' && !isHeld(one) ? installedFirst(facts, one).map(nameOf) : [],
     ),
   );
-  const returning = new Set(closureFor(scene, ledger) === undefined ? ledger.returning : ledger.bypassing);
+  const returning = new Set(closureFor(facts, ledger) === undefined ? ledger.returning : ledger.bypassing);
   const { hold } = fleet?.status ?? {};
   const isFleetGoingBack =
-    hold !== undefined && (scene.rollout?.status?.state === undefined || isActive(scene.rollout));
+    hold !== undefined && (facts.rollout?.status?.state === undefined || isActive(facts.rollout));
 
   const writeFor = (name: string): Release[] => {
     const [release, wanted, good] = [live.get(name), latest.releases.get(name), ledger.good.get(name)];
-    const give = (content: Release | undefined): Release[] => given(scene, sources, { release, content });
+    const give = (content: Release | undefined): Release[] => given(facts, sources, { release, content });
     if (release?.metadata.deletionTimestamp !== undefined) return [];
     const takes = (content: Release | undefined): boolean =>
       content !== undefined &&
@@ -47,16 +48,16 @@ export function directWrites(scene: Scene, ledger: Ledger, sources: Sources): Re
     if (installing.has(name) && (release === undefined || takes(wanted))) return give(wanted);
     if (release === undefined)
       return give(
-        (goingBack.has(name) ? undefined : storedFor(scene, scene.deleted?.get(name), good)) ?? good,
+        (goingBack.has(name) ? undefined : storedFor(facts, facts.deleted?.get(name), good)) ?? good,
       );
-    return digestOf(release) === undefined && takes(good) ? give(good) : corrected(scene, release, good);
+    return digestOf(release) === undefined && takes(good) ? give(good) : corrected(facts, release, good);
   };
   return [...new Set([...latest.releases.keys(), ...goingBack])].flatMap(writeFor);
 }
 
 /** The closed window that keeps Releases from returning to their good content. */
 export function closureFor(
-  { spec, now }: Scene,
+  { spec, now }: SetFacts,
   { returning = [] }: Pick<Ledger, 'returning'>,
 ): ReturnType<typeof closureAt> {
   return returning.length === 0 ? undefined : closureAt(spec.windows, now.getTime());
@@ -64,7 +65,7 @@ export function closureFor(
 
 /** The Release with a content, under the name of a revision that has it. In manual mode, it needs a request, as from the Fleet. */
 function given(
-  { revisions, now }: Scene,
+  { revisions, now }: SetFacts,
   { generated, good }: Sources,
   { release, content }: Record<'release' | 'content', Release | undefined>,
 ): Release[] {
@@ -76,7 +77,7 @@ function given(
     ) ?? good;
   const next = written(release, from.releases.get(name) ?? content, from.version);
   return [
-    next.spec.syncPolicy?.mode === 'Manual'
+    policyOf(next).isManual
       ? withSync({ ...release, ...next }, { id: `set-${now.getTime()}`, isForced: false })
       : next,
   ];
@@ -84,7 +85,7 @@ function given(
 
 /** The content that a Release has, without the edits of others. */
 function storedFor(
-  { revisions, latest }: Scene,
+  { revisions, latest }: SetFacts,
   release: Release | undefined,
   good: Release | undefined,
 ): Release | undefined {
@@ -95,9 +96,9 @@ function storedFor(
 }
 
 /** Undoes an edit by hand with what the member has, whatever the set wants now. */
-export function corrected(scene: Scene, member: Release, good?: Release): Release[] {
-  const same = [scene.latest.releases.get(nameOf(member))].find((wanted) => isSameContent(wanted, member));
-  const stored = storedFor(scene, member, good);
+export function corrected(facts: SetFacts, member: Release, good?: Release): Release[] {
+  const same = [facts.latest.releases.get(nameOf(member))].find((wanted) => isSameContent(wanted, member));
+  const stored = storedFor(facts, member, good);
   const own = stored && withLatestTrust(withLiveCommits(stored, member, same), same);
   if (own === undefined || member.metadata.deletionTimestamp !== undefined) return [];
   return isEdited(member, own) ? [written(member, own, revisionNameOf(member) ?? '')] : [];

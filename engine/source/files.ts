@@ -1,4 +1,4 @@
-import type { Occasion } from '../objects/kubeObject.ts';
+import type { HelmAction } from '../objects/kubeObject.ts';
 import { firstLines } from '../../api/text.ts';
 import { Problems, problem } from '../objects/errors.ts';
 import { manifestText } from './encoding.ts';
@@ -48,7 +48,7 @@ export interface TextFile {
   /** The program that has made the text; undefined for a file of the source. */
   madeBy?: 'kustomize' | 'helm' | 'sops';
   /** Set for the output of helm. */
-  occasion?: Occasion;
+  helmAction?: HelmAction;
   /** The template that this output was taken for before format 4, if that is another one. */
   formerPath?: string;
   /** About the files that it was made from. */

@@ -73,7 +73,7 @@ export function isRollingBack({ spec, status }: Release, renderRef: string): boo
 export function hasBegun(release: Release, renderRef: string): boolean {
   const { attempt, lastSuccessful, rollout } = release.status ?? {};
   if (isUnpinned(release)) return lastSuccessful?.renderRef === renderRef;
-  if (attempt !== undefined && isFor(release, renderRef) && attempt.dryRunPassed === true) return true;
+  if (attempt !== undefined && isFor(release, renderRef) && attempt.dryRunPassed) return true;
   const hasEnded = rollout?.state === 'Failed' || rollout?.state === 'RolledBack';
   return lastSuccessful?.renderRef === renderRef || (hasEnded && rollout.renderRef === renderRef);
 }

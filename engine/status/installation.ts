@@ -1,7 +1,8 @@
 import type { ChartRender, ReleaseStatus } from '../../api/release.ts';
-import type { Occasion } from '../objects/kubeObject.ts';
+import type { HelmAction } from '../objects/kubeObject.ts';
 import { omit } from '../objects/value.ts';
 import { begunInstall, lacksPostInstall, owesPostInstall } from './chartStatus.ts';
+import { isOfFormat2 } from './legacy/chartOfFormat2.ts';
 
 // An installation is a release name in a namespace whose objects exist (docs/reference/content-helm.md, "Install or upgrade").
 
@@ -33,13 +34,13 @@ export const CHART_FORMAT = 5;
  * Decides between an install and an upgrade, for new Releases, takeovers, restores, renames and rebuilt targets.
  * @param found what the cluster has; it only counts if `asksCluster` is true
  */
-export function occasionOf(
+export function helmActionOf(
   status: ReleaseStatus,
   wanted: WantedChart,
   found: FoundInstallation | undefined,
-): Occasion {
+): HelmAction {
   const format = CHART_FORMAT;
-  const known = standingRender(wanted);
+  const known = keptRender(wanted);
   if (known !== undefined)
     return lacksPostInstall(status, known) ? { ...known, hooks: 'UpgradeAndPostInstall' } : known;
   if (isOfFormat2(status)) return { revision: 1 };
@@ -59,7 +60,7 @@ export function occasionOf(
 /** Whether only the cluster can say if the chart is installed, and which random values it has. */
 export function asksCluster(status: ReleaseStatus, wanted: WantedChart): boolean {
   return (
-    standingRender(wanted) === undefined && !isOfFormat2(status) && !isInstalled(status, wanted.installation)
+    keptRender(wanted) === undefined && !isOfFormat2(status) && !isInstalled(status, wanted.installation)
   );
 }
 
@@ -68,14 +69,9 @@ export function isInstallAhead(status: ReleaseStatus, { hooks, installation = ''
   return hooks === 'Install' && !isInstalled(status, installation) && !isInstalling(status, installation);
 }
 
-/** An input keeps its occasion until another input has begun, or its target is gone. */
-function standingRender({ known, isAbandoned }: WantedChart): ChartRender | undefined {
+/** An input keeps its revision and its hooks until another input has begun, or its target is gone. */
+function keptRender({ known, isAbandoned }: WantedChart): ChartRender | undefined {
   return known?.superseded === true || (known?.lost === true && !isAbandoned) ? undefined : known;
-}
-
-/** A Release that was rendered without `status.chart` had revision 1 and all hooks, and keeps them until its input changes. */
-function isOfFormat2({ chart, lastSuccessful, lastAttempted }: ReleaseStatus): boolean {
-  return chart === undefined && (lastSuccessful ?? lastAttempted)?.renderRef !== undefined;
 }
 
 function appliedRender({ chart, lastSuccessful }: ReleaseStatus): ChartRender | undefined {

@@ -9,15 +9,15 @@ import type { Condition, Release, ReleaseSpec, ReleaseStatus } from '../../api/r
 import { count } from '../../api/text.ts';
 import { ignoredGates } from '../waves/waits.ts';
 import { waitsForHealth } from '../hooks/sync.ts';
-import { isOver, summaryOf } from '../summary/standing.ts';
+import { isOver, summaryOf } from '../summary/listedState.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
 import { removalLines, unprunedLines } from './unpruned.ts';
 import { conditionOf, driftIn, type Observation, withCondition } from './conditions.ts';
 import type { Progress } from './progress.ts';
 import { newTypesNote } from './chartStatus.ts';
 import { strandedLines } from './stranded.ts';
-import { rollsBack } from '../rollout/rollout.ts';
 import { isCausedBy } from '../summary/reasons.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /** Lists show only this line of the message. */
 const HAS_DRIFTED = 'Objects have drifted, which a sync request corrects.';
@@ -28,7 +28,7 @@ const HAS_DRIFTED = 'Objects have drifted, which a sync request corrects.';
  */
 export function conditionsOf(release: Release, progress: Progress, now: string): Condition[] {
   const context = { now, generation: release.metadata.generation ?? 0 };
-  const isTested = rollsBack(release.spec.failurePolicy?.rollback) && progress.applied?.by !== 'Rollback';
+  const isTested = policyOf(release).rollsBack && progress.applied?.by !== 'Rollback';
   const unpruned = unprunedLines(release).join('\n');
   const before = (release.status?.conditions ?? []).filter(
     ({ type }) => (isTested || type !== 'RollbackReady') && (unpruned !== '' || type !== 'Pruned'),

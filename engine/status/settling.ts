@@ -5,7 +5,7 @@ import { notStableYet } from '../health/assessment.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
 import { rollsOut } from '../plan/stillNeeded.ts';
 import { type HealthOf, healthOfRender, type RenderHealth } from './renderHealth.ts';
-import { deadlineMsOf } from '../rollout/rollout.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /**
  * The health of a render, which is not healthy before `stableFor` after its apply: pods may take a changed ConfigMap later
@@ -27,7 +27,7 @@ export function settledHealth(
   const appliedAt = lastSuccessful?.renderRef === renderRef ? Date.parse(lastSuccessful.at) : now;
   const deadline =
     rollout?.renderRef === renderRef
-      ? Date.parse(rollout.startedAt) + (deadlineMsOf(release) ?? Infinity)
+      ? Date.parse(rollout.startedAt) + (policyOf(release).deadlineMs ?? Infinity)
       : Infinity;
   const settlesAt = Math.min(appliedAt + stableMs, deadline - BEFORE_DEADLINE_MS);
   if (stableMs === 0 || now >= settlesAt) return health;

@@ -1,8 +1,8 @@
 import type { Release, ReleaseStatus, Stranded } from '../../api/release.ts';
 import { isRollbackPhase } from '../hooks/hook.ts';
-import { rollsBack } from '../rollout/rollout.ts';
 import { isRollingBack } from './attempt.ts';
 import type { Progress } from './progress.ts';
+import { policyOf } from '../objects/policy.ts';
 
 // `status.rollout` follows the source, even if its render never reaches the cluster. `status.stranded` remembers the rollout of the
 // version that runs meanwhile (docs/reference/rollout.md, "States").
@@ -18,7 +18,7 @@ export function strandedOf(
   now: Date,
 ): Stranded | undefined {
   const { spec, status: before = {} } = release;
-  if (!rollsBack(spec.failurePolicy?.rollback) || (spec.pin ?? before.pin) !== undefined) return undefined;
+  if (!policyOf({ spec }).rollsBack || (spec.pin ?? before.pin) !== undefined) return undefined;
   const stranded =
     progress.stranded ??
     (isApplying(progress) ? undefined : (before.stranded ?? cutOff(release, progress, now)));
@@ -63,7 +63,7 @@ function cutOff(release: Release, progress: Progress, now: Date): Stranded | und
 
 /** Whether a stranded version is judged at its deadline. */
 export function judgesStranded({ spec }: Pick<Release, 'spec'>): boolean {
-  return spec.failurePolicy?.stranded === 'RollBack';
+  return policyOf({ spec }).rollsBackStranded;
 }
 
 export function isTakenBack(stranded: Stranded | undefined): boolean {

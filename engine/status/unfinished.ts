@@ -1,7 +1,7 @@
 import type { FailureStage } from '../../api/conditions.ts';
 import { MAX_UNFINISHED } from '../../api/limits.ts';
 import type { ReleaseStatus, Unfinished } from '../../api/release.ts';
-import { detailsIn } from '../summary/standing.ts';
+import { detailsIn } from '../summary/listedState.ts';
 import { conditionOf } from './conditions.ts';
 import type { Progress } from './progress.ts';
 

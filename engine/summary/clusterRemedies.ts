@@ -2,7 +2,7 @@ import type { Cluster } from '../../api/cluster.ts';
 import type { ClusterReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import { remedyForError, remedyForSilence } from './remedies.ts';
+import { remedyForError, remedyForNoStatus } from './remedies.ts';
 
 type ClusterRemedy = (cluster: Cluster) => string[];
 
@@ -42,7 +42,7 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
  * @returns lines that say what to do about a Cluster with this reason; those that begin with `kubectl ` are commands to copy
  */
 export function clusterRemedy(cluster: Cluster, reason: string): string[] {
-  const lines = reason === '-' ? remedyForSilence() : known(reason)(cluster);
+  const lines = reason === '-' ? remedyForNoStatus() : known(reason)(cluster);
   return [...lines, ...(cluster.spec?.paused === true ? resume(cluster) : [])];
 }
 

@@ -5,9 +5,10 @@ import type { HookStatus, JobRecord, Release } from '../../api/release.ts';
 import { hasFailedDeleteHook, hookKey } from '../hooks/chartHook.ts';
 import { failedJobOf } from './failedJob.ts';
 import { awaitsHealth } from './reasons.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /** The Release that a remedy is for. */
-export interface Patient {
+export interface RemedyFacts {
   namespace: string;
   name: string;
   /** Hooks of the last sync. */
@@ -28,7 +29,7 @@ export interface Patient {
 
 const NO_RIGHTS = /cannot be read: (?:.* cannot (?:get|list) resource |.*ServiceAccount \S+ does not exist)/;
 
-export function patientOf(release: Release): Patient {
+export function remedyFactsOf(release: Release): RemedyFacts {
   const { metadata, spec, status } = release;
   const rollback = status?.rollout?.state === 'RolledBack' ? 'Rollback' : undefined;
   const goesBackBy = spec.pin === undefined ? rollback : 'Pin';
@@ -41,15 +42,13 @@ export function patientOf(release: Release): Patient {
     failedJob: goesBackBy === undefined ? failedJobOf(release) : undefined,
     cluster: spec.suspend === true ? undefined : spec.clusterRef?.name,
     needsRequest:
-      spec.syncPolicy?.mode === 'Manual' &&
-      goesBackBy === undefined &&
-      status?.attempt?.request === undefined,
+      policyOf({ spec }).isManual && goesBackBy === undefined && status?.attempt?.request === undefined,
     lacksSourceRights: NO_RIGHTS.test(status?.lastAttempted?.failure?.message ?? ''),
     ...(status?.local && { isLocal: true }),
   };
 }
 
-type Remedy = (release: Patient) => string[];
+type Remedy = (release: RemedyFacts) => string[];
 
 const RELEASES = `${RESOURCES.Release.plural}.${RESOURCES.Release.group}`;
 const edit: Remedy = ({ namespace, name }) => [`kubectl -n ${namespace} edit ${RELEASES} ${name}`];
@@ -64,7 +63,7 @@ const dryRunCommand: Remedy = ({ namespace, name }) => [
 ];
 const why: Remedy = ({ namespace, name }) => [`kubectl convoy release why ${name} -n ${namespace}`];
 /** How a sync continues after a failure, which ends the request of a Release in manual mode. */
-function syncAgain({ namespace, name, needsRequest }: Patient, otherwise?: string): string[] {
+function syncAgain({ namespace, name, needsRequest }: RemedyFacts, otherwise?: string): string[] {
   const sentence =
     needsRequest === true
       ? 'In manual mode, Convoy continues only when you request a sync again:'
@@ -76,7 +75,7 @@ const retryCommand: Remedy = ({ namespace, name }) => [
   `kubectl convoy release sync ${name} -n ${namespace} --force`,
 ];
 
-function runJobAgain(release: Patient, job: JobRecord): string[] {
+function runJobAgain(release: RemedyFacts, job: JobRecord): string[] {
   const { namespace, name, cluster } = release;
   return [
     'Check why the Job has failed:',
@@ -88,7 +87,7 @@ function runJobAgain(release: Patient, job: JobRecord): string[] {
 }
 /** Commands that inspect the Jobs and Pods of the hooks in this state, below `heading`; nothing if none of them exists. */
 function inspectHooks(
-  { hooks = [], cluster }: Patient,
+  { hooks = [], cluster }: RemedyFacts,
   state: HookStatus['state'],
   heading: string,
 ): string[] {
@@ -301,7 +300,7 @@ const GOING_BACK: Readonly<Record<'Pin' | 'Rollback', Partial<Record<string, Rem
 /**
  * @returns lines that say what to do about a Release with this reason; none if there is nothing to do or the reason is unknown
  */
-export function remedyFor(reason: string, release: Patient): string[] {
+export function remedyFor(reason: string, release: RemedyFacts): string[] {
   if (!Object.hasOwn(REMEDIES, reason)) return [];
   const special = release.goesBackBy && GOING_BACK[release.goesBackBy][reason];
   // A failed Job never becomes healthy.
@@ -327,7 +326,7 @@ export function remedyForError(): string[] {
 }
 
 /** Remedy for a Release that the controller has not reconciled yet. */
-export function remedyForSilence(): string[] {
+export function remedyForNoStatus(): string[] {
   return [
     'Check that the controller is running, and read its logs. To find a controller in this cluster:',
     'kubectl convoy version',

@@ -10,11 +10,12 @@ import { labelledOwner, labelValue } from '../../api/ownership.ts';
 import {
   comparable,
   type Inputs,
-  type InputStanding,
-  inputStandingOf,
+  type AppliedInputs,
+  appliedInputsOf,
   lagsBehind,
   followsInputs,
 } from './inputs.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /** Maximum number of Releases listed in a message. */
 const NAMED = 5;
@@ -39,7 +40,7 @@ export function clusterWaveMessage(verdict: ClosedClusterWave, place: ClusterWav
 }
 
 /** Returns, for example, `database (wave 0, Progressing), cache (wave 1, no status)`, with at most five names. */
-function nameReleases(releases: readonly WaveStanding[]): string {
+function nameReleases(releases: readonly ClusterWaveStatus[]): string {
   return firstLines(releases, NAMED, ({ name, wave, why }) => `${name} (wave ${wave}, ${why})`).join(', ');
 }
 
@@ -66,7 +67,7 @@ export function readWaveStrategy({
     wave = DEFAULTS.clusterWave,
     strategy = DEFAULTS.syncStrategy,
     timeout,
-  } = spec.syncPolicy?.waveStrategy ?? {};
+  } = policyOf({ spec }).waveStrategy;
   return { wave, strategy, ...limitOf(strategy, timeout), ...(metadata && parentOf(metadata)) };
 }
 
@@ -93,8 +94,8 @@ function parentOf(metadata: Release['metadata']): { parent?: string } {
 }
 
 /** The Releases that apply this one, directly or not. They wait for it, so it must not wait for them. */
-function ancestorsOf(place: ClusterWavePlace, others: readonly WaveStanding[]): Set<WaveStanding> {
-  const found = new Set<WaveStanding>();
+function ancestorsOf(place: ClusterWavePlace, others: readonly ClusterWaveStatus[]): Set<ClusterWaveStatus> {
+  const found = new Set<ClusterWaveStatus>();
   for (let { parent } = place; parent !== undefined;) {
     const name = parent;
     const next = others.find((other) => labelValue(other.name) === name && !found.has(other));
@@ -113,7 +114,7 @@ export function clusterOf({ metadata, spec }: Pick<Release, 'metadata' | 'spec'>
 }
 
 /** The state of a Release as seen by Releases with higher waves. */
-export interface WaveStanding {
+export interface ClusterWaveStatus {
   name: string;
   wave: number;
   /** Whether Applied is True for the current generation. */
@@ -126,7 +127,7 @@ export interface WaveStanding {
   why: string;
   /** It was healthy until an outage of the cluster, and still reports that, or that its Cluster is paused. */
   isCutOff?: true;
-  inputs?: InputStanding;
+  inputs?: AppliedInputs;
   /** See ClusterWavePlace. */
   parent?: string;
 }
@@ -135,10 +136,10 @@ export interface WaveStanding {
  * Reads the state of a Release. Conditions of an earlier generation are ignored.
  * @returns undefined if the Release is being deleted, because no other Release waits for it
  */
-export function waveStandingOf(release: Release): WaveStanding | undefined {
+export function clusterWaveStatusOf(release: Release): ClusterWaveStatus | undefined {
   const { name, creationTimestamp = '', deletionTimestamp } = release.metadata;
   if (deletionTimestamp !== undefined) return undefined;
-  const inputs = followsInputs(release.spec) ? inputStandingOf(release) : undefined;
+  const inputs = followsInputs(release.spec) ? appliedInputsOf(release) : undefined;
   const changedAt = conditionOf(release, 'Applied')?.lastTransitionTime ?? creationTimestamp;
   const why = whyNot(release);
   const isPaused = why === 'Suspended' && release.spec.suspend !== true;
@@ -191,7 +192,7 @@ function conditionOf({ status }: Release, type: ConditionType): Condition | unde
 export interface ClosedClusterWave {
   gate: 'hold' | 'failed';
   /** Releases that have not reached the required state, sorted by wave; never empty. */
-  failing: readonly WaveStanding[];
+  failing: readonly ClusterWaveStatus[];
   /** Start of the timeout: when the Applied condition of these Releases last changed, in epoch milliseconds. */
   since: number;
   /** When the cluster wave fails or has failed, in epoch milliseconds; absent without a time limit. */
@@ -210,7 +211,7 @@ export type ClusterVerdict = { gate: 'open' } | ClosedClusterWave;
  */
 export function judgeClusterWave(
   place: ClusterWavePlace,
-  others: Iterable<WaveStanding>,
+  others: Iterable<ClusterWaveStatus>,
   now: number,
 ): ClusterVerdict {
   const failing = lowerThan(place, others).flatMap((other) => {
@@ -233,16 +234,16 @@ export function judgeClusterWave(
 }
 
 /** The Releases that one in this place waits for. */
-export function lowerThan(place: ClusterWavePlace, others: Iterable<WaveStanding>): WaveStanding[] {
+export function lowerThan(place: ClusterWavePlace, others: Iterable<ClusterWaveStatus>): ClusterWaveStatus[] {
   const all = [...others];
   const ancestors = ancestorsOf(place, all);
   return all.filter((other) => other.wave < place.wave && !ancestors.has(other));
 }
 
-function passes({ strategy }: ClusterWavePlace, { isApplied, isHealthy }: WaveStanding): boolean {
+function passes({ strategy }: ClusterWavePlace, { isApplied, isHealthy }: ClusterWaveStatus): boolean {
   return strategy === 'waitForApplied' ? isApplied : isHealthy;
 }
 
-function byWave(a: WaveStanding, b: WaveStanding): number {
+function byWave(a: ClusterWaveStatus, b: ClusterWaveStatus): number {
   return a.wave - b.wave || (a.name < b.name ? -1 : 1);
 }

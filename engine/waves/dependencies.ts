@@ -2,11 +2,12 @@ import type { SyncStrategy } from '../../api/annotations.ts';
 import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
-import { waveStandingOf } from './clusterWave.ts';
+import { clusterWaveStatusOf } from './clusterWave.ts';
 import { hasAddress } from '../source/place.ts';
 import { limitOf } from './gate.ts';
-import { comparable, type Inputs, lagsBehind, inputStandingOf } from './inputs.ts';
+import { comparable, type Inputs, lagsBehind, appliedInputsOf } from './inputs.ts';
 import { isCausedBy } from '../summary/reasons.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /** An entry of `syncPolicy.dependsOn`, with its defaults. */
 export interface Dependency {
@@ -19,7 +20,7 @@ export interface Dependency {
 }
 
 export function dependenciesOf({ metadata, spec }: Release): Dependency[] {
-  return (spec.syncPolicy?.dependsOn ?? []).map(
+  return policyOf({ spec }).dependsOn.map(
     ({ namespace = metadata.namespace ?? '', name, strategy = 'waitForHealthy', timeout }) => {
       const { limitMs } = limitOf(strategy, timeout);
       return { namespace, name, key: `${namespace}/${name}`, strategy, limitMs };
@@ -28,7 +29,7 @@ export function dependenciesOf({ metadata, spec }: Release): Dependency[] {
 }
 
 /** The Releases that were read, by key. `unreadable` does not tell whether one exists. */
-export type Known = ReadonlyMap<string, Release | 'missing' | 'unreadable'>;
+export type KnownDependencies = ReadonlyMap<string, Release | 'missing' | 'unreadable'>;
 
 /** Why a new render is not applied (docs/reference/waves.md, "Dependencies"). */
 export interface Unmet {
@@ -41,7 +42,7 @@ export interface Unmet {
 /** @param render its inputs, and when it was first tried. @returns undefined if all dependencies pass */
 export function judgeDependencies(
   release: Release,
-  known: Known,
+  known: KnownDependencies,
   render: { inputs: Inputs; since: number },
   now: number,
 ): Unmet | undefined {
@@ -83,7 +84,7 @@ export function mayWait({ status, metadata }: Release): boolean {
 
 type Open = Dependency & { why: string };
 
-function openOf(release: Release, known: Known, inputs: Inputs): Open[] {
+function openOf(release: Release, known: KnownDependencies, inputs: Inputs): Open[] {
   return dependenciesOf(release).flatMap((dependency) => {
     const why = whyNot(dependency, known.get(dependency.key), commonInputs(release, dependency, inputs));
     return why === undefined ? [] : [{ ...dependency, why }];
@@ -92,19 +93,19 @@ function openOf(release: Release, known: Known, inputs: Inputs): Open[] {
 
 function whyNot(
   { strategy }: Dependency,
-  other: ReturnType<Known['get']>,
+  other: ReturnType<KnownDependencies['get']>,
   inputs: Inputs,
 ): string | undefined {
   if (other === 'missing') return 'it does not exist';
   if (other === undefined || other === 'unreadable') return 'it cannot be read';
-  const standing = waveStandingOf(other);
-  if (standing === undefined) return 'it is being deleted';
+  const waveStatus = clusterWaveStatusOf(other);
+  if (waveStatus === undefined) return 'it is being deleted';
   // Without healthAssessment, Healthy stays True while its cluster does not answer.
-  const isHealthy = standing.isHealthy && standing.why !== 'ClusterUnavailable';
-  if (!standing.isApplied || (strategy !== 'waitForApplied' && !isHealthy))
-    return standing.why || 'not ready';
+  const isHealthy = waveStatus.isHealthy && waveStatus.why !== 'ClusterUnavailable';
+  if (!waveStatus.isApplied || (strategy !== 'waitForApplied' && !isHealthy))
+    return waveStatus.why || 'not ready';
   if (isRolledBack(other)) return 'it was rolled back';
-  if (!lagsBehind(inputStandingOf(other), inputs)) return undefined;
+  if (!lagsBehind(appliedInputsOf(other), inputs)) return undefined;
   if (other.spec.suspend === true) return 'it is suspended at another revision';
   return other.spec.pin === undefined
     ? 'it does not run the same revision'
@@ -129,7 +130,7 @@ function commonInputs(
   );
 }
 
-function nextOf(key: string, known: Known): Open[] {
+function nextOf(key: string, known: KnownDependencies): Open[] {
   const other = known.get(key);
   return typeof other === 'object' && mayWait(other)
     ? openOf(other, known, comparable(other.spec, other.status?.inputs ?? {})).filter((one) =>
@@ -139,7 +140,7 @@ function nextOf(key: string, known: Known): Open[] {
 }
 
 /** `shop/db (WaitingForDependency), which waits for net/dns (Progressing)` */
-function chainOf({ key, why }: Open, known: Known, seen: Set<string>): string {
+function chainOf({ key, why }: Open, known: KnownDependencies, seen: Set<string>): string {
   const next = nextOf(key, known).find((one) => !seen.add(key).has(one.key));
   return `${key} (${why})${next === undefined ? '' : `, which waits for ${chainOf(next, known, seen)}`}`;
 }
@@ -148,7 +149,7 @@ function chainOf({ key, why }: Open, known: Known, seen: Set<string>): string {
 function cycleFrom(
   keys: readonly string[],
   path: readonly string[],
-  known: Known,
+  known: KnownDependencies,
   seen: Set<string>,
 ): string[] | undefined {
   for (const key of keys) {

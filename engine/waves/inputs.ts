@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { Release, ReleaseSpec, Source } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { followedBy, hasAddress } from '../source/place.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /** The version of each input of a render, by a name that is the same in all Releases of a namespace. */
 export type Inputs = Readonly<Record<string, string>>;
@@ -39,19 +40,19 @@ export function comparable({ source, content }: ReleaseSpec, inputs: Inputs): In
 }
 
 /** What the conditions of a Release say about its inputs. */
-export interface InputStanding {
+export interface AppliedInputs {
   versions: Inputs;
   /** Whether the render of these versions is the applied one. */
   isRunning: boolean;
 }
 
 /** Whether a Release takes new versions of its inputs by itself, at the latest when it is resumed. */
-export function followsInputs({ pin, syncPolicy }: ReleaseSpec): boolean {
-  return pin === undefined && syncPolicy?.mode !== 'Manual';
+export function followsInputs(spec: ReleaseSpec): boolean {
+  return spec.pin === undefined && !policyOf({ spec }).isManual;
 }
 
 /** A pinned Release reads no input, so only the revision of its source is known: that of the pinned render. */
-export function inputStandingOf({ spec, status = {} }: Release): InputStanding | undefined {
+export function appliedInputsOf({ spec, status = {} }: Release): AppliedInputs | undefined {
   const { inputs, lastAttempted, lastSuccessful } = status;
   const applied = (): Inputs => sourceInputs(spec, { own: { revision: lastSuccessful?.revision ?? '' } });
   // The spec of a suspended one may name a source that it has never read.
@@ -62,7 +63,7 @@ export function inputStandingOf({ spec, status = {} }: Release): InputStanding |
 }
 
 /** Whether a Release has one of these inputs, and does not run its version. */
-export function lagsBehind(other: InputStanding | undefined, wanted: Inputs): boolean {
+export function lagsBehind(other: AppliedInputs | undefined, wanted: Inputs): boolean {
   return Object.entries(other?.versions ?? {}).some(
     ([name, version]) =>
       Object.hasOwn(wanted, name) && (wanted[name] !== version || other?.isRunning !== true),

@@ -5,6 +5,7 @@ import { describe } from '../../api/object.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import { objectsOfWave, type Plan, type PlannedObject } from '../plan/plan.ts';
 import { gateOf, limitOf } from './gate.ts';
+import { policyOf } from '../objects/policy.ts';
 
 /** Number of objects that a message lists by name. */
 const NAMED = 3;
@@ -40,8 +41,9 @@ export function ignoredGates(spec: ReleaseSpec, plan: Plan): string[] {
   return spec.healthAssessment === undefined ? waveGates(plan).map(withoutHealth) : [];
 }
 
-function fieldGates({ syncPolicy, mutations = [] }: ReleaseSpec): AskedGate[] {
-  const standard = syncPolicy?.defaultStrategy;
+function fieldGates(spec: ReleaseSpec): AskedGate[] {
+  const { mutations = [] } = spec;
+  const standard = policyOf({ spec }).defaultStrategy;
   return [
     ...(isGated(standard) ? [{ by: 'spec.syncPolicy.defaultStrategy', strategy: standard }] : []),
     ...mutations.flatMap(({ waveStrategy }, index): AskedGate[] => {
@@ -98,18 +100,20 @@ function longStability({ healthAssessment = {} }: ReleaseSpec, gates: readonly A
     );
 }
 
-function idleDeadline({ healthAssessment, failurePolicy }: ReleaseSpec): string[] {
-  return healthAssessment?.deadline !== undefined && failurePolicy === undefined
+function idleDeadline(spec: ReleaseSpec): string[] {
+  return spec.healthAssessment?.deadline !== undefined && policyOf({ spec }).rollback === undefined
     ? [
         'spec.healthAssessment.deadline has no effect without spec.failurePolicy: set failurePolicy.rollback, also to Never',
       ]
     : [];
 }
 
-function idleTimeouts({ syncPolicy, mutations = [] }: ReleaseSpec): string[] {
+function idleTimeouts(spec: ReleaseSpec): string[] {
+  const { mutations = [] } = spec;
+  const policy = policyOf({ spec });
   const places = [
-    { path: 'spec.syncPolicy.waveStrategy', ...syncPolicy?.waveStrategy },
-    ...(syncPolicy?.dependsOn ?? []).map(({ strategy = 'waitForHealthy', timeout }, index) => ({
+    { path: 'spec.syncPolicy.waveStrategy', ...policy.waveStrategy },
+    ...policy.dependsOn.map(({ strategy = 'waitForHealthy', timeout }, index) => ({
       path: `spec.syncPolicy.dependsOn[${index}]`,
       strategy,
       timeout,
@@ -148,8 +152,8 @@ function hasTimeout({ annotations }: { annotations?: Record<string, string> }): 
   return parsePositiveDuration(annotations?.[SYNC_TIMEOUT] ?? '') !== undefined;
 }
 
-function endlessWait({ syncPolicy }: ReleaseSpec): string[] {
-  const { strategy, timeout } = syncPolicy?.waveStrategy ?? {};
+function endlessWait(spec: ReleaseSpec): string[] {
+  const { strategy, timeout } = policyOf({ spec }).waveStrategy;
   if (!isGated(strategy) || (strategy === 'waitForHealthyWithTimeout' && timeout !== undefined)) return [];
   const remedy =
     strategy === 'waitForHealthy'

@@ -8,7 +8,7 @@ import {
   type WireAnswer,
   type WireMessage,
 } from './httpExchange.ts';
-import { SilenceError } from './watchdog.ts';
+import { IdleTimeoutError } from './watchdog.ts';
 import { connector } from '../../runtime/web/connector.ts';
 import { certificateChanges, proxyOf, tlsOf } from './route.ts';
 
@@ -211,7 +211,7 @@ class UndiciWire implements Wire {
 
   /** If a stream is silent, its connection is broken, and probably the others are as well. */
   #abortedStream({ signal }: WireMessage, pools: Pools): void {
-    if (signal?.reason instanceof SilenceError) this.#giveUp(pools);
+    if (signal?.reason instanceof IdleTimeoutError) this.#giveUp(pools);
   }
 
   async #send(message: WireMessage, pools: Pools): Promise<WireAnswer> {

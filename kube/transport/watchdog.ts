@@ -2,7 +2,8 @@ import type { Clock } from '../../runtime/time/clock.ts';
 import { KubeError } from './errors.ts';
 
 /** The other side sent nothing within the time limit, usually because the connection is broken. */
-export class SilenceError extends KubeError {
+export class IdleTimeoutError extends KubeError {
+  // Logs and statuses of released versions have this name.
   override name = 'SilenceError';
 }
 
@@ -35,13 +36,13 @@ export class Watchdog {
 
   /**
    * Runs a step with the time limit.
-   * @throws SilenceError, the reason of the parent signal, or the error of the step
+   * @throws IdleTimeoutError, the reason of the parent signal, or the error of the step
    */
   async guard<T>(step: () => Promise<T>): Promise<T> {
     this.signal.throwIfAborted();
     const interrupted = Promise.withResolvers<never>();
     this.#interrupt = interrupted.reject;
-    const timer = this.#clock.setTimeout(() => this.#end(this.#silence()), this.#limitMs);
+    const timer = this.#clock.setTimeout(() => this.#end(this.#idleError()), this.#limitMs);
     try {
       return await Promise.race([step(), interrupted.promise]);
     } finally {
@@ -63,7 +64,7 @@ export class Watchdog {
     this.#interrupt?.(reason);
   }
 
-  #silence(): SilenceError {
-    return new SilenceError(`${this.#what}: no data for ${Math.round(this.#limitMs / 1000)} s`);
+  #idleError(): IdleTimeoutError {
+    return new IdleTimeoutError(`${this.#what}: no data for ${Math.round(this.#limitMs / 1000)} s`);
   }
 }

@@ -4,9 +4,9 @@ import type { ApiResource } from '../resource.ts';
 import { Backoff } from '../../runtime/time/backoff.ts';
 import { pause, systemClock } from '../../runtime/time/clock.ts';
 import { isGone, isRetryable, unlessGone } from '../transport/errors.ts';
-import { SilenceError } from '../transport/watchdog.ts';
+import { IdleTimeoutError } from '../transport/watchdog.ts';
 import { listWatchOf, watchEvents } from './listWatch.ts';
-import { isOlderVersion, SILENCE_MS, watchSeconds } from './watchTimes.ts';
+import { isOlderVersion, IDLE_MS, watchSeconds } from './watchTimes.ts';
 
 export interface Follow {
   client: KubeClient;
@@ -49,7 +49,7 @@ export async function followObjects(follow: Follow): Promise<void> {
 }
 
 function isTransient(error: unknown): boolean {
-  return isGone(error) || isRetryable(error) || error instanceof SilenceError;
+  return isGone(error) || isRetryable(error) || error instanceof IdleTimeoutError;
 }
 
 function isEnded({ signal, names }: Follow): boolean {
@@ -96,7 +96,7 @@ async function watchFrom(follow: Follow, resourceVersion: string): Promise<strin
   };
   const watched = listWatchOf(client, resource, scope);
   const options = { resourceVersion, allowWatchBookmarks: true, timeoutSeconds: watchSeconds(Math.random) };
-  const exchange = { clock: systemClock, silenceMs: SILENCE_MS, signal };
+  const exchange = { clock: systemClock, idleMs: IDLE_MS, signal };
   let last = resourceVersion;
   for await (const { type, object } of watchEvents(watched, options, exchange)) {
     last = object.metadata.resourceVersion ?? last;

@@ -31,7 +31,7 @@ export function listWatchOf<T extends KubeObject = KubeObject>(
 export interface Exchange {
   clock: Clock;
   /** Maximum time for a page of a list, or until the next event or bookmark of a watch. */
-  silenceMs: number;
+  idleMs: number;
   signal: AbortSignal;
 }
 
@@ -50,9 +50,9 @@ export async function listAll<T extends KubeObject>(
 async function listPage<T extends KubeObject>(
   listWatch: ListWatch<T>,
   options: ListOptions,
-  { clock, silenceMs, signal }: Exchange,
+  { clock, idleMs, signal }: Exchange,
 ): Promise<ListResult<T>> {
-  const watchdog = new Watchdog(clock, silenceMs, 'list', signal);
+  const watchdog = new Watchdog(clock, idleMs, 'list', signal);
   try {
     const page = await watchdog.guard(() => listWatch.list({ ...options, signal: watchdog.signal }));
     if (page.resourceVersion === '') throw new ProtocolError('list: the answer has no resourceVersion');
@@ -65,15 +65,15 @@ async function listPage<T extends KubeObject>(
 
 /**
  * Yields the events of one watch until the server ends it. Leaving the loop closes the connection.
- * @throws SilenceError if neither an event nor a bookmark arrives in time (half-open connection), ApiError
+ * @throws IdleTimeoutError if neither an event nor a bookmark arrives in time (half-open connection), ApiError
  * for an ERROR event, ProtocolError for an invalid event
  */
 export async function* watchEvents<T extends KubeObject>(
   listWatch: ListWatch<T>,
   options: WatchOptions,
-  { clock, silenceMs, signal }: Exchange,
+  { clock, idleMs, signal }: Exchange,
 ): AsyncGenerator<WatchEvent<T>, void, undefined> {
-  const watchdog = new Watchdog(clock, silenceMs, 'watch', signal);
+  const watchdog = new Watchdog(clock, idleMs, 'watch', signal);
   const events = listWatch.watch({ ...options, signal: watchdog.signal })[Symbol.asyncIterator]();
   try {
     for (;;) {

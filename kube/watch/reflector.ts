@@ -8,7 +8,7 @@ import { BRIEF_WATCH_S, CatchUps } from './catchUp.ts';
 import { ListCheck } from './listCheck.ts';
 import { listAll, watchEvents, listWatchOf, type Exchange, type ListWatch } from './listWatch.ts';
 import { mayBlameVersion, mustRelist, retryAfterMs, wasConnected } from './resume.ts';
-import { isOlderVersion, SILENCE_MS, silenceMs, watchSeconds } from './watchTimes.ts';
+import { isOlderVersion, IDLE_MS, idleMs, watchSeconds } from './watchTimes.ts';
 import { ObjectStore, type ChangeHandler } from './store.ts';
 
 /** A failure that the reflector has already handled. */
@@ -32,7 +32,7 @@ export interface ReflectorOptions<T> {
    * Maximum time without an event, a bookmark, the end of a watch or a page of a list; default: 28 s
    * (watchTimes.ts).
    */
-  silenceMs?: number;
+  idleMs?: number;
   /**
    * Number of open watches of this kind in the process. With many of them, each watch lasts longer
    * (watchTimes.ts); default: 1.
@@ -164,7 +164,7 @@ export class Reflector<T extends KubeObject> {
    * Checks the mirror against a list of metadata, after the watch has caught up with that list. If events
    * were missed, everything is listed again and handlers get the missed changes.
    * @returns the number of objects with missed events; 0 if another check is running
-   * @throws ApiError, ConnectionError, SilenceError of the list; the reason of the signal
+   * @throws ApiError, ConnectionError, IdleTimeoutError of the list; the reason of the signal
    */
   async verify(signal: AbortSignal): Promise<number> {
     if (this.#check !== undefined || !this.isFollowing) return 0;
@@ -274,10 +274,7 @@ export class Reflector<T extends KubeObject> {
     const seconds = briefS ?? watchSeconds(this.#random, this.#options.crowd?.());
     this.#watching = new AbortController();
     const either = AbortSignal.any([signal, this.#watching.signal]);
-    const exchange = this.#exchange(
-      either,
-      Math.max(briefS === undefined ? SILENCE_MS : 0, silenceMs(seconds)),
-    );
+    const exchange = this.#exchange(either, Math.max(briefS === undefined ? IDLE_MS : 0, idleMs(seconds)));
     const options = { allowWatchBookmarks: true, timeoutSeconds: seconds, resourceVersion };
     for await (const event of watchEvents(this.#listWatch, options, exchange)) {
       this.#backoff.reset();
@@ -337,8 +334,8 @@ export class Reflector<T extends KubeObject> {
     this.#options.onFault(this.#fault);
   }
 
-  #exchange(signal: AbortSignal, limitMs = SILENCE_MS): Exchange {
-    return { clock: this.#clock, silenceMs: this.#options.silenceMs ?? limitMs, signal };
+  #exchange(signal: AbortSignal, limitMs = IDLE_MS): Exchange {
+    return { clock: this.#clock, idleMs: this.#options.idleMs ?? limitMs, signal };
   }
 }
 

@@ -49,9 +49,9 @@ export function watchSeconds(random: Random, crowd = 1): number {
  * Returns how long a healthy server can be silent during a watch, in milliseconds: the duration of the watch
  * plus a few seconds for its end.
  */
-export function silenceMs(seconds: number): number {
+export function idleMs(seconds: number): number {
   return seconds * 1_000 + GRACE_MS;
 }
 
 /** Default limit for a single watch and for a page of a list. */
-export const SILENCE_MS = silenceMs(SHORTEST_S * (1 + JITTER));
+export const IDLE_MS = idleMs(SHORTEST_S * (1 + JITTER));

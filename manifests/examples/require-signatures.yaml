@@ -13,7 +13,7 @@ spec:
   variables:
     # The new Release and the old one.
     - name: specs
-      expression: "[dyn(object), dyn(oldObject)].map(one, one == null ? dyn({}) : one.spec)"
+      expression: '[dyn(object), dyn(oldObject)].map(one, one == null ? dyn({}) : one.spec)'
     - name: values
       expression: >-
         variables.specs.map(spec, spec.?content.?helm.?valuesSource.orValue({'inline': ''}))

@@ -5,13 +5,13 @@ import { count, firstLines } from '../../api/text.ts';
 import { readinessOf, releaseCondition } from '../../client/state/readiness.ts';
 import { cut, printable } from '../../client/text/text.ts';
 import { ON_DELETE } from '../../engine/health/workloads.ts';
-import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
-import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
+import { remedyFactsOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Cause, causeIn, isTakenBack } from './causes.ts';
 import type { RolloutView } from './progress.ts';
 import { versionName, withVersionNames } from './versionName.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 export interface Failure {
   what: string;
@@ -118,7 +118,7 @@ function runningText(release: Release, isJudged: boolean): string {
 function whyItStays(release: Release): string {
   if (release.spec.pin !== undefined) return '';
   if (earlierHealthy(release) === undefined) return ', since there is no earlier healthy version';
-  return rollsBack(release.spec.failurePolicy?.rollback) ? '' : ', since the rollback is off';
+  return policyOf(release).rollsBack ? '' : ', since the rollback is off';
 }
 
 function earlierHealthy({ status = {} }: Release): string | undefined {
@@ -138,9 +138,9 @@ function nextStep(release: Release, { isLocal, retries }: Advice): string {
   const { metadata, status = {} } = release;
   const named = `${metadata.name} -n ${metadata.namespace ?? ''}`;
   const { reason } = readinessOf(release);
-  const patient = patientOf(release);
-  const lead = HAS_COMMAND[patient.lacksSourceRights === true ? 'AccessDenied' : reason];
-  const command = remedyFor(reason, patient).find((line) => line.startsWith('kubectl '));
+  const facts = remedyFactsOf(release);
+  const lead = HAS_COMMAND[facts.lacksSourceRights === true ? 'AccessDenied' : reason];
+  const command = remedyFor(reason, facts).find((line) => line.startsWith('kubectl '));
   if (lead !== undefined && command !== undefined && !isLocal) return `${lead}: ${command}`;
   const isStuck = isTakenBack(release) ? reason !== 'RolledBack' : failedJobOf(release) !== undefined;
   if (isStuck) return `to see what to do: kubectl convoy release why ${named}`;

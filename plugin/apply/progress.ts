@@ -5,13 +5,13 @@ import { field, headline, type Page, paragraph } from '../../client/lines/page.t
 import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
-import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { progressText, type SyncView, waitsFor, wavesOf } from '../release/syncPage.ts';
 import { waveLine, waveTable } from '../waves/page.ts';
 import { type Cause, causeIn, isTakenBack } from './causes.ts';
 import { versionName, withVersionNames } from './versionName.ts';
 import { failsCommand } from '../../engine/summary/reasons.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 /** Until then, a log leaves out the states that a quick rollout only passes through (ms). */
 const QUIET_MS = 5_000;
@@ -55,7 +55,7 @@ export function linesOf(view: RolloutView, now: Date): [string, string][] {
   const isRunning = state.phase === 'running';
   const isSlow = now.getTime() - since >= QUIET_MS;
   const isHeld = readinessOf(release).reason.startsWith('WaitingFor');
-  const shown = waves.filter(({ standing: { phase } }) => phase !== 'behind' && (isSlow || phase !== 'due'));
+  const shown = waves.filter(({ progress: { phase } }) => phase !== 'behind' && (isSlow || phase !== 'due'));
   const lines: (readonly [string, string | undefined])[] = [
     ...shown.map((wave) => [`wave ${wave.number}`, waveLine(wave)] as const),
     ['release', isRunning && (isSlow || isHeld) ? waitsText(release) : undefined],
@@ -100,8 +100,6 @@ function courseText(release: Release, when: (until: number) => string): string |
   const until = isAhead ? deadlineOf(release, rollout) : rolloutDeadline(release)?.until;
   if (until === undefined) return undefined;
   const goesBack =
-    rollsBack(release.spec.failurePolicy?.rollback) &&
-    lastHealthy !== undefined &&
-    lastHealthy.renderRef !== rollout.renderRef;
+    policyOf(release).rollsBack && lastHealthy !== undefined && lastHealthy.renderRef !== rollout.renderRef;
   return `if it is not healthy ${when(until)}, it ${goesBack ? `goes back to ${earlier}` : 'fails'}`;
 }

@@ -18,7 +18,7 @@ import { lastingDeadline } from './settings.ts';
 import { failsCommand, needsForce } from '../../engine/summary/reasons.ts';
 
 /** What the command knows about the source as it is now. */
-interface Known {
+interface KnownInput {
   renderRef: string | undefined;
   inputs: Inputs | undefined;
   /** The controller starts now, and so reads the source. */
@@ -45,7 +45,7 @@ export function triesAgain(
 }
 
 /** Stores a Release. Requests a sync only if the controller would not apply the present source without one, since that runs the hooks again. */
-export async function storeAndRequest(session: Session, wanted: Wanted, known: Known): Promise<Written> {
+export async function storeAndRequest(session: Session, wanted: Wanted, known: KnownInput): Promise<Written> {
   const { release, live } = wanted;
   const { metadata, spec } = release;
   if (spec.suspend === true || spec.pin !== undefined)
@@ -65,14 +65,14 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
 }
 
 /** A job with `--retry` may run again while its migration still runs. Nothing has failed then, and force would stop that hook. */
-function isForced(live: Release | undefined, { retries }: Known): boolean {
+function isForced(live: Release | undefined, { retries }: KnownInput): boolean {
   const { hooks = [], rollout } = live?.status ?? {};
   const hasFailed = rollout?.state === 'RolledBack' || rollout?.state === 'Failed';
   return retries && live !== undefined && (hasFailed || !hooks.some(isRunning));
 }
 
 /** Whether the controller may have a revision from before the last push, also for another Release. */
-function needsFetch({ spec, status }: Release, { renderRef, isFresh }: Known): boolean {
+function needsFetch({ spec, status }: Release, { renderRef, isFresh }: KnownInput): boolean {
   const sources = [spec.source, spec.content?.helm?.valuesSource ?? {}];
   const isKnown = renderRef !== undefined && renderRef === status?.lastAttempted?.renderRef;
   return !isFresh && !isKnown && sources.some(hasAddress);
@@ -81,7 +81,7 @@ function needsFetch({ spec, status }: Release, { renderRef, isFresh }: Known): b
 async function requestIfNeeded(
   session: Session,
   { stored, live }: { stored: Release; live: Release | undefined },
-  known: Known,
+  known: KnownInput,
 ): Promise<Written> {
   const { metadata, spec, status = {} } = stored;
   const isSame = isSameSpec(stored, live);
@@ -101,6 +101,6 @@ async function requestIfNeeded(
   return { release, request: request.id };
 }
 
-function hasOtherInputs({ status }: Release, { inputs = {} }: Known): boolean {
+function hasOtherInputs({ status }: Release, { inputs = {} }: KnownInput): boolean {
   return Object.entries(inputs).some(([name, version]) => (status?.inputs?.[name] ?? version) !== version);
 }

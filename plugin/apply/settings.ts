@@ -8,7 +8,7 @@ import type { Flags } from '../cli/flags.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { commandOf } from '../../api/command.ts';
 import { omit } from '../../engine/objects/value.ts';
-import { rollsBack } from '../../engine/rollout/rollout.ts';
+import { rollsBack } from '../../engine/objects/policy.ts';
 
 type Settings = Pick<
   Flags,

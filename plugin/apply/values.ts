@@ -41,7 +41,7 @@ import { VALUE_FIELDS, valuesOfVersion, versionBehindSpec } from '../../engine/s
 export type Helm = NonNullable<Content['helm']>;
 type SetField = (typeof SET_FIELDS)[number];
 
-export interface ValuesWish {
+export interface ValuesInput {
   /** The Release in the files. */
   written: Release | undefined;
   named: Named;
@@ -55,7 +55,7 @@ interface Valued {
   uploads: KubeObject[];
 }
 
-export function namesValues({ flags, named }: ValuesWish): boolean {
+export function namesValues({ flags, named }: ValuesInput): boolean {
   return [named.values, named.literals, flagsOf(flags)].flat().length > 0;
 }
 
@@ -64,10 +64,10 @@ const OF_HELM = 'values-of-helm.json';
 /** The values of the Helm release that a new Release takes over, if `helm upgrade` with these flags would keep them. @throws SourceError */
 export async function valuesOfHelm(
   { name, namespace = '' }: ObjectMeta,
-  wish: ValuesWish,
+  input: ValuesInput,
 ): Promise<TextFile | undefined> {
-  const { flags, named, client } = wish;
-  const keeps = !flags.resetValues && (flags.reuseValues || !namesValues(wish));
+  const { flags, named, client } = input;
+  const keeps = !flags.resetValues && (flags.reuseValues || !namesValues(input));
   if (client === undefined || !keeps || named.values[0]?.path === OF_HELM) return undefined;
   const record = await helmRecordOf({ client }, { releaseName: name, namespace });
   const { config } = (record && readRecord(record.data)) ?? {};
@@ -77,7 +77,7 @@ export async function valuesOfHelm(
 }
 
 /** With `--reuse-values`, a command starts from the values of the version that runs. @throws CliProblem if they are not recorded */
-export function withRunningValues(live: Release, { flags }: ValuesWish): ReleaseSpec {
+export function withRunningValues(live: Release, { flags }: ValuesInput): ReleaseSpec {
   const { metadata, spec, status } = live;
   const version =
     flags.reuseValues && !flags.resetValues && contentTypeOf(spec) === 'helm'
@@ -106,16 +106,16 @@ export function withRunningValues(live: Release, { flags }: ValuesWish): Release
 /** Values replace those of an earlier command, and are added to those of a Release in the files (docs/guides/apply.md, "Values"). */
 export async function withValues(
   release: Release,
-  given: ValuesWish,
+  given: ValuesInput,
   uploader: Uploader,
 ): Promise<{ spec: ReleaseSpec; uploads: KubeObject[]; notes: string[] }> {
-  const wish = mergingMaps(given);
-  const { flags, named, written } = wish;
+  const input = mergingMaps(given);
+  const { flags, named, written } = input;
   const { spec } = release;
   const before = spec.content?.helm ?? {};
   const bare = withoutValues(before);
   const hasValues = JSON.stringify(bare) !== JSON.stringify(before);
-  if (!namesValues(wish) && !(flags.resetValues && hasValues)) {
+  if (!namesValues(input) && !(flags.resetValues && hasValues)) {
     const whose =
       (spec.pin && release.metadata.annotations?.[ROLLBACK_PIN]) !== undefined ||
       release.status?.rollout?.state === 'RolledBack'
@@ -130,8 +130,8 @@ export async function withValues(
   }
   // As in helm, --reset-values wins.
   const keeps = !flags.resetValues && (written !== undefined || flags.reuseValues);
-  const filed = await withFiles(uploader, keeps ? withoutReplaced(before, wish) : bare, wish);
-  const { helm, uploads } = withLiterals(uploader, withSets(filed.helm, wish), wish);
+  const filed = await withFiles(uploader, keeps ? withoutReplaced(before, input) : bare, input);
+  const { helm, uploads } = withLiterals(uploader, withSets(filed.helm, input), input);
   const isOverridden = named.values.length > 0 && helm.valuesSource !== undefined && hasValuesFrom(helm);
   return {
     spec: { ...spec, content: { ...spec.content, helm } },
@@ -146,11 +146,11 @@ export async function withValues(
 }
 
 /** helm merges the maps of a command with the values that it reuses. */
-function mergingMaps(wish: ValuesWish): ValuesWish {
-  const { flags } = wish;
-  if (!flags.reuseValues || flags.resetValues) return wish;
+function mergingMaps(input: ValuesInput): ValuesInput {
+  const { flags } = input;
+  if (!flags.reuseValues || flags.resetValues) return input;
   return {
-    ...wish,
+    ...input,
     flags: { ...flags, setJson: flags.setJson.flatMap(fieldByField).map(({ text }) => text) },
   };
 }
@@ -165,7 +165,7 @@ function withoutValues(helm: Helm): Helm {
 }
 
 /** helm reads its flags kind by kind, and all of them after the files. So an earlier one would win over the new value. */
-function withoutReplaced(helm: Helm, { flags, named }: ValuesWish): Helm {
+function withoutReplaced(helm: Helm, { flags, named }: ValuesInput): Helm {
   const assigned = flagsOf(flags).flatMap((flag) => assignmentsOf(flag) ?? []);
   const texts = named.values.map(({ text }) => text);
   const stays = (path: string, value?: unknown): boolean =>
@@ -215,7 +215,7 @@ export function withLists(helm: Helm, lists: Partial<Record<keyof Helm, unknown>
 }
 
 /** In helm, `--set-file` and `--set-literal` win, whereas `valuesFrom`, where they go, is weaker than `set`. */
-function withSets(helm: Helm, { flags, named }: ValuesWish): Helm {
+function withSets(helm: Helm, { flags, named }: ValuesInput): Helm {
   const added = setsThatStay(flags, (path) => !isWithin(path, named.literals));
   return withLists(
     helm,
@@ -226,7 +226,7 @@ function withSets(helm: Helm, { flags, named }: ValuesWish): Helm {
 async function withFiles(
   release: Uploader,
   helm: Helm,
-  { flags, named, client }: ValuesWish,
+  { flags, named, client }: ValuesInput,
 ): Promise<Valued> {
   if (named.values.length === 0) return { helm, uploads: [] };
   if (flags.output !== 'table') {
@@ -273,7 +273,7 @@ async function uploadedFiles(
 }
 
 /** A printed Release can name no upload, so it has the texts themselves. */
-function withLiterals(release: Uploader, helm: Helm, { flags, named: { literals } }: ValuesWish): Valued {
+function withLiterals(release: Uploader, helm: Helm, { flags, named: { literals } }: ValuesInput): Valued {
   if (flags.output !== 'table') {
     const texts = literals.map(({ path, text }) => `${path}=${text.replaceAll(/[,{\\]/g, '\\$&')}`);
     return { helm: withLists(helm, { setString: [...(helm.setString ?? []), ...texts] }), uploads: [] };

@@ -12,10 +12,11 @@ import { readContent } from './files.ts';
 import { remoteSource, versionNotes } from './remote.ts';
 import { withoutTimeout, withAllowEmpty, withHookTime, withRemoteLogin, withSettings } from './settings.ts';
 import { secretsOf, sourceOf, type Uploader, uploaderOf, uploadNames, withoutPart } from './uploads.ts';
-import { namesValues, valuesOfHelm, type ValuesWish, withRunningValues, withValues } from './values.ts';
+import { namesValues, valuesOfHelm, type ValuesInput, withRunningValues, withValues } from './values.ts';
 import { BEFORE_TAKEOVER, pinnedNumber } from '../../engine/rollout/renders.ts';
 import { versionBehindSpec } from '../../engine/status/versionValues.ts';
 import { withoutSecretSets } from './secretSets.ts';
+import { whyPasswordsStay } from './legacy/shownPasswords.ts';
 
 export const APPLY_MANAGER = 'kubectl-convoy';
 
@@ -29,11 +30,11 @@ export interface Wanted {
   /** The command makes it, so it gets what a careful user would set. */
   isNew: boolean;
   isFromFile: boolean;
-  /** The same wish on top of another state of the Release. */
-  again: (live: Release | undefined, more?: Pick<Wish, 'reachesSecret'>) => Promise<Wanted>;
+  /** The same input on top of another state of the Release. */
+  again: (live: Release | undefined, more?: Pick<ApplyInput, 'reachesSecret'>) => Promise<Wanted>;
 }
 
-export interface Wish extends ValuesWish {
+export interface ApplyInput extends ValuesInput {
   metadata: Pick<ObjectMeta, 'name' | 'namespace'>;
   live: Release | undefined;
   /** Known after a first render. */
@@ -43,68 +44,84 @@ export interface Wish extends ValuesWish {
 }
 
 /** @throws CliProblem, RenderError */
-export async function wantedOf(wish: Wish): Promise<Wanted> {
-  const { written, live, named, flags } = wish;
-  const metadata = withAllowEmpty(
-    metadataOf(wish),
-    flags,
-    written === undefined && `f:${ALLOW_EMPTY}` in ownKeysOf(live, 'annotations'),
-  );
-  const uploader = await uploaderOf({ metadata }, live, wish.client);
-  const base: Release = { apiVersion: API_VERSION, kind: 'Release', ...live, metadata, spec: startOf(wish) };
-  const isNew = (written ?? live) === undefined;
-  const set = { ...base, spec: withSettings(base.spec, flags, isNew) };
-  const { spec: valued, uploads: ofValues, notes } = await withValues(set, wish, uploader);
-  const hasFiles = named.texts.length + named.folders.length > 0;
-  const { spec, uploads } = await (hasFiles ? withFiles : withRemote)(
-    { ...set, spec: valued },
-    wish,
-    uploader,
-  );
-  if (Object.keys(spec.source).length === 0)
-    throw usageProblem(
-      `Release ${metadata.name} does not exist, and has nothing to apply`,
-      'add -f, --chart or --git',
-    );
-  if (namesValues(wish) && contentTypeOf(spec) !== 'helm')
-    throw usageProblem(
-      '--values, --set and the like need a chart',
-      'remove them, or name a folder with a Chart.yaml',
-    );
-  const runsAsBefore =
-    isNew ||
-    (flags.reuseValues &&
-      written === undefined &&
-      live !== undefined &&
-      versionBehindSpec(live)?.revision === BEFORE_TAKEOVER);
-  const ofHelm =
-    runsAsBefore && contentTypeOf(spec) === 'helm' ? await valuesOfHelm(metadata, wish) : undefined;
+export async function wantedOf(given: ApplyInput): Promise<Wanted> {
+  const first = await draftOf(given);
+  // Whether the values of a Helm release count is only known once the draft shows that it is a chart.
+  const ofHelm = continuesHelm(given, first.release)
+    ? await valuesOfHelm(first.release.metadata, given)
+    : undefined;
   if (ofHelm !== undefined)
-    return await wantedOf({ ...wish, named: { ...named, values: [ofHelm, ...named.values] } });
-  const again: Wanted['again'] = (other, more) => wantedOf({ ...wish, ...more, live: other });
+    return await wantedOf({ ...given, named: { ...given.named, values: [ofHelm, ...given.named.values] } });
+  const { release, uploads, notes, uploader } = first;
+  const { written, live } = given;
   const wanted = withSecretsMoved(
     {
-      release: { ...base, spec: withHookTime(spec, flags) },
-      live,
-      again,
-      isNew,
+      ...{ release, live, uploads, notes },
+      isNew: (written ?? live) === undefined,
       isFromFile: written !== undefined,
-      uploads: [...uploads, ...ofValues],
-      notes: [
-        ...(contentTypeOf(spec) === 'helm' ? notes : []),
-        ...(written === undefined ? versionNotes(flags, spec.source) : []),
-      ],
+      again: (other, more) => wantedOf({ ...given, ...more, live: other }),
     },
-    wish,
+    given,
     uploader,
   );
   return endsPin(wanted) ? unpinned(wanted) : wanted;
 }
 
-/** Format 4 left them in the Release. Moving them is a new input, with hooks and new random values, so it waits for one. */
+type Draft = Pick<Wanted, 'release' | 'uploads' | 'notes'> & { uploader: Uploader };
+
+/** Starts from the file or the live Release, and adds what the flags say: settings, then values, then the source. */
+async function draftOf(input: ApplyInput): Promise<Draft> {
+  const { written, live, named, flags } = input;
+  const hadAllowEmpty = written === undefined && `f:${ALLOW_EMPTY}` in ownKeysOf(live, 'annotations');
+  const metadata = withAllowEmpty(metadataOf(input), flags, hadAllowEmpty);
+  const uploader = await uploaderOf({ metadata }, live, input.client);
+  const releaseWith = (spec: ReleaseSpec): Release => ({
+    apiVersion: API_VERSION,
+    kind: 'Release',
+    ...live,
+    metadata,
+    spec,
+  });
+
+  const settings = withSettings(startOf(input), flags, (written ?? live) === undefined);
+  const valued = await withValues(releaseWith(settings), input, uploader);
+  const withSource = named.texts.length + named.folders.length > 0 ? withFiles : withRemote;
+  const { spec, uploads } = await withSource(releaseWith(valued.spec), input, uploader);
+  refuseIncomplete(releaseWith(spec), input);
+  return {
+    release: releaseWith(withHookTime(spec, flags)),
+    uploader,
+    uploads: [...uploads, ...valued.uploads],
+    notes: [
+      ...(contentTypeOf(spec) === 'helm' ? valued.notes : []),
+      ...(written === undefined ? versionNotes(flags, spec.source) : []),
+    ],
+  };
+}
+
+function refuseIncomplete({ metadata, spec }: Release, input: ApplyInput): void {
+  if (Object.keys(spec.source).length === 0)
+    throw usageProblem(
+      `Release ${metadata.name} does not exist, and has nothing to apply`,
+      'add -f, --chart or --git',
+    );
+  if (namesValues(input) && contentTypeOf(spec) !== 'helm')
+    throw usageProblem(
+      '--values, --set and the like need a chart',
+      'remove them, or name a folder with a Chart.yaml',
+    );
+}
+
+/** Whether what runs may be a Helm release: the chart is new to Convoy, or it has gone back to what it had taken over. */
+function continuesHelm({ written, live, flags }: ApplyInput, { spec }: Release): boolean {
+  if (contentTypeOf(spec) !== 'helm' || written !== undefined) return false;
+  return live === undefined || (flags.reuseValues && versionBehindSpec(live)?.revision === BEFORE_TAKEOVER);
+}
+
+/** Moves secret values of `--set` out of the Release. */
 function withSecretsMoved(
   wanted: Wanted,
-  { flags, live, written, reachesSecret }: Wish,
+  { flags, live, written, reachesSecret }: ApplyInput,
   uploader: Uploader,
 ): Wanted {
   const { release, uploads, notes } = wanted;
@@ -116,11 +133,8 @@ function withSecretsMoved(
     reachesSecret,
   });
   if (sameJson(moved.helm, content.helm)) return wanted;
-  if (live !== undefined && hasSameInput(release, live))
-    return {
-      ...wanted,
-      notes: [...notes, 'it shows a password of --set, which moves to a Secret with the next change'],
-    };
+  const kept = whyPasswordsStay({ isSameInput: live !== undefined && hasSameInput(release, live) });
+  if (kept !== undefined) return { ...wanted, notes: [...notes, kept] };
   const spec = { ...release.spec, content: { ...content, helm: moved.helm } };
   return { ...wanted, release: { ...release, spec }, uploads: [...uploads, ...moved.uploads] };
 }
@@ -132,7 +146,7 @@ function ownKeysOf(live: Release | undefined, field: 'labels' | 'annotations'): 
 }
 
 /** A file replaces the labels and annotations of the file before. Those of others stay. */
-function metadataOf({ metadata, written, live }: Wish): ObjectMeta {
+function metadataOf({ metadata, written, live }: ApplyInput): ObjectMeta {
   const both = (field: 'labels' | 'annotations'): object => {
     const before = ownKeysOf(written && live, field);
     const kept = Object.entries(live?.metadata[field] ?? {}).filter(
@@ -145,10 +159,10 @@ function metadataOf({ metadata, written, live }: Wish): ObjectMeta {
 }
 
 /** A file replaces the spec, except for what people on call have set. */
-function startOf(wish: Wish): ReleaseSpec {
-  const { written, live } = wish;
+function startOf(input: ApplyInput): ReleaseSpec {
+  const { written, live } = input;
   if (written === undefined)
-    return live === undefined ? { source: {} } : withRunningValues(withoutTimeout(live), wish);
+    return live === undefined ? { source: {} } : withRunningValues(withoutTimeout(live), input);
   const { pin, suspend, suspendReason } = live?.spec ?? {};
   const suspension = written.spec.suspend === undefined &&
     suspend === true && { suspend, ...(suspendReason !== undefined && { suspendReason }) };
@@ -157,7 +171,7 @@ function startOf(wish: Wish): ReleaseSpec {
 
 async function withFiles(
   release: Release,
-  { named, written, flags }: Wish,
+  { named, written, flags }: ApplyInput,
   uploader: Uploader,
 ): Promise<{ spec: ReleaseSpec; uploads: KubeObject[] }> {
   const { files, type, path } = await readContent(named, release.spec, written !== undefined);
@@ -180,7 +194,7 @@ async function withFiles(
 
 async function withRemote(
   release: Release,
-  { flags, typeOf }: Wish,
+  { flags, typeOf }: ApplyInput,
 ): Promise<{ spec: ReleaseSpec; uploads: KubeObject[] }> {
   const before = release.spec;
   const source = remoteSource(flags, before.source);

@@ -30,12 +30,12 @@ export function clusterPage(
   releases: readonly Release[],
   page: ClusterPageOptions,
 ): string[] {
-  const standing = clusterStanding(cluster, page.now);
-  const word = { True: 'connected', False: 'not connected', Unknown: 'unknown' }[standing.status];
+  const readiness = clusterReadiness(cluster, page.now);
+  const word = { True: 'connected', False: 'not connected', Unknown: 'unknown' }[readiness.status];
   const remark = cluster.spec?.paused === true ? `, ${page.paint('paused', 'warn')}` : '';
   return joinSections([
-    [statusLine(cluster, standing, { word, remark }, page), ...paragraph(page, standing.message)],
-    whatToDo(page, standing.status, clusterRemedy(cluster, standing.reason)),
+    [statusLine(cluster, readiness, { word, remark }, page), ...paragraph(page, readiness.message)],
+    whatToDo(page, readiness.status, clusterRemedy(cluster, readiness.reason)),
     facts(cluster, releases, page),
     releaseLines(cluster, releases, page),
   ]);
@@ -98,7 +98,7 @@ const MISSED_CHECKS = 3;
  * Reads whether a Cluster is reachable. An old status counts as Unknown, because a controller that is down leaves its last
  * status behind.
  */
-function clusterStanding(cluster: Cluster, now: Date): Omit<Readiness, 'summary'> {
+function clusterReadiness(cluster: Cluster, now: Date): Omit<Readiness, 'summary'> {
   const ready = currentReady(cluster, 'Cluster');
   if (typeof ready === 'string') return unknownReadiness(ready);
   const { lastContact } = cluster.status ?? {};
@@ -117,8 +117,8 @@ export const clusterTable = listTable(columns);
 function columns(wide: boolean, now: Date): Column<Cluster>[] {
   return [
     { header: 'NAME', cell: ({ metadata }) => metadata.name },
-    { header: 'READY', cell: (cluster) => readyCell(clusterStanding(cluster, now)) },
-    { header: 'REASON', cell: (cluster) => clusterStanding(cluster, now).reason },
+    { header: 'READY', cell: (cluster) => readyCell(clusterReadiness(cluster, now)) },
+    { header: 'REASON', cell: (cluster) => clusterReadiness(cluster, now).reason },
     { header: 'VERSION', cell: ({ status }) => status?.serverVersion ?? '-', dropAt: 1 },
     { header: 'RELEASES', cell: ({ status }) => String(status?.releases ?? '-'), dropAt: 3 },
     ...(wide ? wideColumns(now) : []),
@@ -126,7 +126,7 @@ function columns(wide: boolean, now: Date): Column<Cluster>[] {
     {
       header: 'MESSAGE',
       cell: (cluster) =>
-        `${cluster.spec?.paused === true ? 'paused; ' : ''}${clusterStanding(cluster, now).message}`,
+        `${cluster.spec?.paused === true ? 'paused; ' : ''}${clusterReadiness(cluster, now).message}`,
       shrinkTo: 14,
       dropAt: 2,
     },

@@ -44,7 +44,7 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
 
   'controller exists': ({ controllers, leases, now, unread, crds }) => {
     if (controllers.length > 0 || unread.includes('Deployments') || crds.size === 0) return [];
-    if (leases.some((lease) => silenceOf(lease, now) < SILENT_MS)) return [];
+    if (leases.some((lease) => msSinceRenewal(lease, now) < SILENT_MS)) return [];
     return error('there is no controller: nothing applies Releases', ['kubectl convoy install']);
   },
 
@@ -68,7 +68,7 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
       .flatMap(({ namespace, args }) => {
         if (args.includes('--leader-elect=false')) return [];
         const own = leases.filter(({ metadata }) => metadata.namespace === namespace);
-        if (own.some((lease) => silenceOf(lease, now) < SILENT_MS)) return [];
+        if (own.some((lease) => msSinceRenewal(lease, now) < SILENT_MS)) return [];
         const since = own[0]?.spec?.renewTime;
         return error(
           `no controller in ${namespace} is active`,
@@ -82,7 +82,7 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
     const isAnyWide = controllers.some(({ args }) => !args.some((arg) => arg.startsWith('--namespace=')));
     const known = isAnyWide ? controllers.map(({ namespace }) => namespace) : [];
     const active = leases
-      .filter((lease) => silenceOf(lease, now) < SILENT_MS)
+      .filter((lease) => msSinceRenewal(lease, now) < SILENT_MS)
       .map(({ metadata }) => metadata.namespace ?? '')
       .filter((namespace) => !controllers.some((one) => one.namespace === namespace));
     const places = [...new Set([...known, ...active])];
@@ -192,7 +192,7 @@ export function rightsFindings({ wanted }: Facts, programs: readonly Found[], ac
   });
 }
 
-function silenceOf({ spec }: Facts['leases'][number], now: Date): number {
+function msSinceRenewal({ spec }: Facts['leases'][number], now: Date): number {
   const renewed = Date.parse(spec?.renewTime ?? '');
   return Number.isNaN(renewed) || (spec?.holderIdentity ?? '') === '' ? Infinity : now.getTime() - renewed;
 }

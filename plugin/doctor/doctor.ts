@@ -9,6 +9,7 @@ import { type Facts, readFacts } from './facts.ts';
 import type { Finding } from './finding.ts';
 import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
+import { storedFormatOf } from '../../engine/installation/storedFormat.ts';
 
 const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS };
 
@@ -23,7 +24,7 @@ export const doctor: Command = async (call) => {
   }));
   const findings = results.flatMap((result) => result.findings);
   const passed = results.filter((result) => result.findings.length === 0).length;
-  const data = { findings, passed, notChecked: facts.unread };
+  const data = { findings, passed, notChecked: facts.unread, format: storedFormatOf(facts.crds.values()) };
   await printResult(call, data, (layout) => page(layout, findings, passed, facts));
   return findings.some(({ severity }) => severity === 'error') ? 1 : 0;
 };
@@ -45,9 +46,13 @@ function page(layout: Page, findings: Finding[], passed: number, facts: Facts): 
     ...fix.map((line) => `  ${paint('fix:', 'dim')} ${line}`),
   ]);
   const unread = facts.unread.length === 0 ? '' : `; you may not read ${facts.unread.join(', ')}`;
+  const format = storedFormatOf(facts.crds.values());
   return joinSections([
     ...sections,
     [
+      ...(format === undefined
+        ? []
+        : [`The installed CRDs are of format ${format} (docs/operation/upgrade-notes.md).`]),
       `${paint('✔', 'good')} ${count(passed, 'check')} passed${isOnlyLocal(facts) ? '; no controller is installed, and all Releases use --local' : ''}${unread}`,
     ],
   ]);

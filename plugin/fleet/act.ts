@@ -8,7 +8,7 @@ import { withSession } from '../../client/session/session.ts';
 import { doneText } from '../../client/lines/fleetDone.ts';
 
 type Verb = FleetActionSpec['verb'];
-type Wish = Omit<FleetActionSpec, 'fleet' | 'verb' | 'reason' | 'actor'>;
+type ActionFields = Omit<FleetActionSpec, 'fleet' | 'verb' | 'reason' | 'actor'>;
 
 export const fleetPause = command('Pause');
 export const fleetResume = command('Resume', ({ flags }) =>
@@ -39,7 +39,7 @@ export const fleetSetVersion = command('SetVersion', ({ flags, words: [version, 
 });
 
 /** Creates the command for a verb: it creates a FleetAction and waits until the controller has carried it out. */
-function command(verb: Verb, wishOf: (invocation: Invocation) => Wish = () => ({})): Command {
+function command(verb: Verb, fieldsOf: (invocation: Invocation) => ActionFields = () => ({})): Command {
   return async (invocation) => {
     const { flags, name = '', io } = invocation;
     const { reason, application, timeoutMs } = flags;
@@ -47,7 +47,7 @@ function command(verb: Verb, wishOf: (invocation: Invocation) => Wish = () => ({
     if (reason === undefined || reason === '')
       throw usageProblem('--reason is required: it is recorded with your name', 'add --reason "…"');
     const request = {
-      ...wishOf(invocation),
+      ...fieldsOf(invocation),
       ...(application !== undefined && { application }),
       verb,
       reason,

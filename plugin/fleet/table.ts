@@ -1,6 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Condition } from '../../api/release.ts';
-import { fleetReady } from '../../engine/summary/fleetStanding.ts';
+import { fleetReady } from '../../engine/summary/listedStateOfFleet.ts';
 import { type Column, listTable, type Cell } from '../page/table.ts';
 import { ageOf, type Tone } from '../../client/text/text.ts';
 

@@ -53,7 +53,7 @@ export async function followFleet<T>(
       const [fleet] = fleets.list();
       if (fleet === undefined) return undefined;
       const state = stateOf(controllers.shown(fleet), rollouts.list(), waves.list());
-      return { ...state, silence: controllers.silenceOf(fleet) };
+      return { ...state, whyStale: controllers.whyStaleOf(fleet) };
     }, changed);
   });
 }

@@ -79,7 +79,7 @@ export function farewellOf(all: readonly Imported[], automations: Automations | 
   if (!all.some(({ from }) => from.object.apiVersion.includes('fluxcd'))) return [];
   const readers = all.flatMap(({ release }) =>
     (release?.spec.source.flux ?? release?.spec.content?.helm?.valuesSource?.flux)
-      ? (release?.metadata.name ?? '')
+      ? release.metadata.name
       : [],
   );
   const isKnown = (automations?.objects.length ?? 0) > 0;

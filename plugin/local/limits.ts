@@ -4,8 +4,8 @@ import type { Release } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import type { Session } from '../../client/session/session.ts';
 import { releaseCondition } from '../../client/state/readiness.ts';
-import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { dependenciesOf } from '../../engine/waves/dependencies.ts';
+import { rollsBack } from '../../engine/objects/policy.ts';
 
 // What follows from the fact that nothing runs between commands with `--local`.
 

@@ -32,7 +32,7 @@ const WAIT_MS = 60_000;
 export const releaseAllowDrift: Command = async (invocation) => {
   const { flags, io, name = '' } = invocation;
   const output = outputOf(invocation.flags, 'table', 'json', 'yaml', 'name');
-  const { object, paths, forMs, reason } = wishOf(invocation);
+  const { object, paths, forMs, reason } = allowanceOf(invocation);
   await withSession(flags, io.env, async (session) => {
     const [release, now] = await Promise.all([getRelease(session, name), serverTime(session)]);
     const entries = await readInventory(session, release);
@@ -63,7 +63,7 @@ export const releaseAllowDrift: Command = async (invocation) => {
   return 0;
 };
 
-function wishOf({ words, flags, name }: Invocation): {
+function allowanceOf({ words, flags, name }: Invocation): {
   object: string;
   paths: string[];
   forMs: number;

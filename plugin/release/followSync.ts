@@ -5,7 +5,7 @@ import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
 import { dataText } from '../../client/lines/data.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
+import { remedyFactsOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { type Asked, requestSync } from '../../client/act/sync.ts';
@@ -119,7 +119,7 @@ function remediesOf(release: Release, why: string): string[] {
   // The ending of a sync may differ from the condition Ready: a rollout can fail while its objects still progress.
   const ending = readEnding(why);
   if (ending === 'Superseded') return [`to wait for the new version: ${sync} --wait`];
-  return remedyFor(ending ?? readinessOf(release).reason, { ...patientOf(release), hooks: [] });
+  return remedyFor(ending ?? readinessOf(release).reason, { ...remedyFactsOf(release), hooks: [] });
 }
 
 function timeoutProblem(release: Release, limitMs: number): CliProblem {

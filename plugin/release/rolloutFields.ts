@@ -10,12 +10,13 @@ import { unprunedLines } from '../../engine/status/unpruned.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { conditionOf, timestamp } from '../../engine/status/conditions.ts';
 import { judgesStranded } from '../../engine/status/stranded.ts';
-import { rollbackTarget, deadlineMsOf } from '../../engine/rollout/rollout.ts';
+import { rollbackTarget } from '../../engine/rollout/rollout.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
 import { thenText, deadlineOf } from '../../client/lines/deadline.ts';
 import { count } from '../../api/text.ts';
 import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
 import { isCausedBy, meaningOf, type Cause, waitsForOthers } from '../../engine/summary/reasons.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits, the rollout and the prune of a Release, as far as it has them. */
 export function rolloutFields(release: Release, page: Page): string[] {
@@ -188,7 +189,7 @@ function strandedProgress(release: Release, { state, ...stranded }: Stranded, no
   if (state !== 'Progressing') return [];
   const rollout = { ...stranded, state };
   const left = (deadlineOf(release, rollout) ?? 0) - now.getTime();
-  const time = `${span(Math.max(left, 0))} left of ${limitText(deadlineMsOf(release) ?? 0)}, then ${thenText(release, rollout)}`;
+  const time = `${span(Math.max(left, 0))} left of ${limitText(policyOf(release).deadlineMs ?? 0)}, then ${thenText(release, rollout)}`;
   return [
     `${shortDigest(rollout.renderRef)} runs meanwhile, and has not passed its rollout.`,
     ...(left > 0 ? [time] : []),
@@ -210,7 +211,7 @@ function progress(release: Release, rollout: RolloutStatus, now: Date): string[]
   if (isHeld(release))
     return ['The deadline starts when the version is applied.', ...leftRunning(release, rollout)];
   const deadline = deadlineOf(release, rollout);
-  const limit = deadlineMsOf(release);
+  const limit = policyOf(release).deadlineMs;
   if (deadline === undefined || limit === undefined) return ['There is no deadline.'];
   const left = deadline - now.getTime();
   // A controller that still has the files of the source decides in time.

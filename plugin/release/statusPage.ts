@@ -5,7 +5,7 @@ import type { HealthCounts, Release, RenderRecord } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
 import { summarise } from '../../engine/health/assessment.ts';
 import { field, joinSections, type Page, paragraph, section, whatToDo } from '../../client/lines/page.ts';
-import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
+import { remedyFactsOf, remedyFor, remedyForNoStatus } from '../../engine/summary/remedies.ts';
 import { statusLine, READY_WORDS } from '../page/readiness.ts';
 import { type Column, table } from '../page/table.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
@@ -191,7 +191,7 @@ function failure(release: Release, page: Page): string[] {
 
 function toDo(release: Release, page: Page): string[] {
   const { reason, status } = readinessOf(release);
-  const lines = reason === '-' ? remedyForSilence() : remedyFor(reasonOf(release), patientOf(release));
+  const lines = reason === '-' ? remedyForNoStatus() : remedyFor(reasonOf(release), remedyFactsOf(release));
   return whatToDo(page, status, lines);
 }
 

@@ -96,6 +96,6 @@ export function wavesOf(release: Release, inventory: InventoryView, now: Date): 
 }
 
 export function progressText(waves: readonly WaveState[]): string {
-  const done = waves.filter(({ standing }) => standing.phase === 'done').length;
+  const done = waves.filter(({ progress }) => progress.phase === 'done').length;
   return `${done} of ${count(waves.length, 'wave')} done`;
 }

@@ -5,10 +5,10 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe } from '../../api/object.ts';
 import type { HookStatus, Release } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
-import { STATES } from '../../engine/summary/standing.ts';
+import { STATES } from '../../engine/summary/listedState.ts';
 import { field, headline, joinSections, type Page, paragraph, whatToDo } from '../../client/lines/page.ts';
-import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
-import { reasonOf, standingIn } from '../../client/state/readiness.ts';
+import { remedyFactsOf, remedyFor, remedyForNoStatus } from '../../engine/summary/remedies.ts';
+import { reasonOf, listedStateIn } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, printable, shortDigest } from '../../client/text/text.ts';
 import { durationOf, observedData } from '../waves/page.ts';
@@ -36,7 +36,7 @@ export function whyData(report: WhyReport): Record<string, unknown> {
     namespace,
     name,
     ready: { status, reason, message, since },
-    standing: standingIn(release, readiness),
+    standing: listedStateIn(release, readiness),
     waves: {
       applied: waves.filter(({ startedAt }) => startedAt !== undefined).length,
       total: waves.length,
@@ -96,7 +96,7 @@ export function whyPage(report: WhyReport, page: Page): string[] {
 function verdict({ release, readiness }: WhyReport, page: Page): string[] {
   const { name, namespace = '' } = release.metadata;
   const { reason, since, tone } = readiness;
-  const { state, summary } = standingIn(release, readiness);
+  const { state, summary } = listedStateIn(release, readiness);
   const detail = reason === '-' ? '' : ` (${reason}, for ${ageOf(since, page.now)})`;
   return [
     ...headline(page, `Release ${name} in ${namespace}`, `: ${STATES[state].word}${detail}`, tone),
@@ -232,7 +232,7 @@ function advice(report: WhyReport, page: Page): string[] {
   const { reason } = report.readiness;
   const isAboutHealth = isCausedBy(reason, 'Gate', 'Health', 'Assessment') || reason === 'WaitingForHook';
   const isExplained = report.objects.length > 0 && isAboutHealth;
-  const { goesBackBy, failedJob } = patientOf(report.release);
+  const { goesBackBy, failedJob } = remedyFactsOf(report.release);
   if (isExplained && goesBackBy !== 'Rollback' && failedJob === undefined) return [];
   return whatToDo(page, report.readiness.status, remediesOf(report));
 }
@@ -240,7 +240,8 @@ function advice(report: WhyReport, page: Page): string[] {
 /** The remedies of `release status`, without the command `release why` itself. */
 function remediesOf({ readiness, release }: WhyReport): string[] {
   const { reason } = readiness;
-  const remedies = reason === '-' ? remedyForSilence() : remedyFor(reasonOf(release), patientOf(release));
+  const remedies =
+    reason === '-' ? remedyForNoStatus() : remedyFor(reasonOf(release), remedyFactsOf(release));
   const isOwn = (line: string | undefined): boolean => line?.includes('release why') === true;
   return remedies.flatMap((line, index) => {
     if (isOwn(line)) return [];

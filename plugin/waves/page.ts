@@ -8,12 +8,7 @@ import { READY_WORDS } from '../page/readiness.ts';
 import { type Cell, type Column, table, type TableOptions } from '../page/table.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import {
-  currentRender,
-  type WaveStanding,
-  type WaveState,
-  waveStates,
-} from '../../client/state/waveStates.ts';
+import { currentRender, type WavePhase, type WaveState, waveStates } from '../../client/state/waveStates.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, ago, type Tone } from '../../client/text/text.ts';
 import { timeOf } from '../../client/lines/waveTime.ts';
@@ -40,16 +35,16 @@ function linesOf(release: Release, inventory: InventoryView, now: Date): [string
  * The state on one line, such as `1 of 2 healthy`, `2 of 2 healthy, done` or `waiting for wave 0 until 2026-03-01T12:00:20Z`.
  */
 export function waveLine(wave: WaveState): string {
-  const { objects, applied, healthy, startedAt, standing } = wave;
+  const { objects, applied, healthy, startedAt, progress } = wave;
   const state = `${stateText(wave)}${untilText(wave)}`;
   if (startedAt === undefined) return state;
   const counts = healthy === undefined ? `${applied} applied` : `${healthy} of ${objects} healthy`;
-  return standing.phase === 'applied' ? counts : `${counts}, ${state}`;
+  return progress.phase === 'applied' ? counts : `${counts}, ${state}`;
 }
 
-function untilText({ standing }: WaveState): string {
-  if (standing.phase !== 'waits' || standing.verdict.until === undefined) return '';
-  return ` until ${timestamp(new Date(standing.verdict.until))}`;
+function untilText({ progress }: WaveState): string {
+  if (progress.phase !== 'waits' || progress.verdict.until === undefined) return '';
+  return ` until ${timestamp(new Date(progress.verdict.until))}`;
 }
 
 export interface WaveTableOptions extends TableOptions {
@@ -71,14 +66,14 @@ export function waveTable(waves: readonly WaveState[], options: WaveTableOptions
       ? [{ header: 'COMPLETED', cell: ({ completedAt }: WaveState) => ago(completedAt, now), dropAt: 1 }]
       : []),
     { header: 'GATE', cell: ({ gate }) => gateText(gate), dropAt: 4 },
-    { header: 'STATE', cell: (wave) => ({ text: stateText(wave, now), tone: TONES[wave.standing.phase] }) },
+    { header: 'STATE', cell: (wave) => ({ text: stateText(wave, now), tone: TONES[wave.progress.phase] }) },
   ];
   return table(columns, waves, options);
 }
 
 /** The state of a wave, such as `waiting for wave 1: 2m10s left`. Without `now`, it contains no countdown. */
-export function stateText({ standing, after, startedAt }: WaveState, now?: Date): string {
-  switch (standing.phase) {
+export function stateText({ progress, after, startedAt }: WaveState, now?: Date): string {
+  switch (progress.phase) {
     case 'done':
       return 'done';
     case 'applied':
@@ -86,12 +81,12 @@ export function stateText({ standing, after, startedAt }: WaveState, now?: Date)
     case 'behind':
       return `pending, after wave ${after ?? '?'}`;
     case 'due':
-      if (standing.reason !== undefined) return `stopped: ${standing.reason}`;
+      if (progress.reason !== undefined) return `stopped: ${progress.reason}`;
       return startedAt === undefined ? 'next' : 'being applied';
     case 'waits':
-      return `waiting for wave ${after ?? '?'}${timeLeft(standing.verdict.until, now)}`;
+      return `waiting for wave ${after ?? '?'}${timeLeft(progress.verdict.until, now)}`;
     case 'failed':
-      return `failed${timeSince(standing.verdict.until, now)}: wave ${after ?? '?'} is not healthy`;
+      return `failed${timeSince(progress.verdict.until, now)}: wave ${after ?? '?'} is not healthy`;
   }
 }
 
@@ -109,7 +104,7 @@ function timeSince(until: number | undefined, now: Date | undefined): string {
   return until === undefined || now === undefined ? '' : ` ${span(now.getTime() - until)} ago`;
 }
 
-const TONES: Readonly<Record<WaveStanding['phase'], Tone>> = {
+const TONES: Readonly<Record<WavePhase['phase'], Tone>> = {
   done: 'good',
   applied: 'warn',
   waits: 'warn',
@@ -144,7 +139,7 @@ export function wavesData(release: Release, inventory: InventoryView, now: Date)
 }
 
 function waveData(wave: WaveState): Record<string, unknown> {
-  const { number, objects, applied, healthy, health, startedAt, completedAt, gate, after, standing } = wave;
+  const { number, objects, applied, healthy, health, startedAt, completedAt, gate, after, progress } = wave;
   return {
     number,
     objects,
@@ -154,15 +149,15 @@ function waveData(wave: WaveState): Record<string, unknown> {
     startedAt,
     completedAt,
     ...(gate === undefined ? {} : { gate: { afterWave: after, limit: durationOf(gate.limitMs) } }),
-    state: standing.phase,
-    ...standingData(standing),
+    state: progress.phase,
+    ...progressData(progress),
   };
 }
 
-function standingData(standing: WaveStanding): Record<string, unknown> {
-  if (standing.phase === 'due') return { reason: standing.reason };
-  if (standing.phase !== 'waits' && standing.phase !== 'failed') return {};
-  const { since, until, unhealthy } = standing.verdict;
+function progressData(progress: WavePhase): Record<string, unknown> {
+  if (progress.phase === 'due') return { reason: progress.reason };
+  if (progress.phase !== 'waits' && progress.phase !== 'failed') return {};
+  const { since, until, unhealthy } = progress.verdict;
   return { since: timeOf(since), until: timeOf(until), unhealthy: unhealthy.map(observedData) };
 }
 

@@ -1,7 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import type { ChartOutput } from '../../engine/chart/chart.ts';
 import { problem } from '../../engine/objects/errors.ts';
-import type { Occasion } from '../../engine/objects/kubeObject.ts';
+import type { HelmAction } from '../../engine/objects/kubeObject.ts';
 import { answer, asIfOfHelm, type ChartCluster, editedOn, MAX_ANSWERS, objectsOn } from './cluster.ts';
 import type { ChartSteps } from './steps.ts';
 import type { Surveyed, TemplateStep } from './stepData.ts';
@@ -17,7 +17,7 @@ export interface Answering {
   /** Gets the values of Secrets before any error can quote them. */
   hide: (values: readonly string[]) => void;
   /** Renders a known input again, with other values in the Secrets that it looks up. */
-  blind?: Occasion;
+  blind?: HelmAction;
   /** The same for any input, to get an error that quotes none of them. */
   isBlind?: boolean;
 }

@@ -4,12 +4,13 @@ import { soughtIn } from '../../engine/chart/running.ts';
 import { kindsLookedUp } from '../../engine/chart/lookups.ts';
 import type { Decryption } from '../sops/decryption.ts';
 import { chartIn, type Chart } from './files.ts';
-import { formerDigests, inputDigest } from './input.ts';
+import { inputDigest } from './input.ts';
 import { givenIn, hasInstallHooks, ownTypes, readsRevision, typesAskedFor } from './template.ts';
 import { MAX_MISSING_TYPES } from '../../api/limits.ts';
 import { withOwnSchemas } from '../../engine/chart/valuesSchema.ts';
 import { aboutChart } from '../../engine/chart/notes.ts';
 import type { ChartStep, IdentifyStep, Identified, OfHelm } from './stepData.ts';
+import { formerDigests } from './legacy/formerDigests.ts';
 
 export async function identify(
   step: IdentifyStep,

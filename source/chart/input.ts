@@ -38,20 +38,6 @@ export function inputDigest(
   );
 }
 
-/** The digests of format 4, which has the texts of the values, and of format 3, which also has the ignored files. */
-export function formerDigests(
-  { files, withIgnored, folder, input }: Chart,
-  rerender: string | undefined,
-): string[] {
-  const { releaseName, namespace, includeCRDs, values, assignments = [] } = input;
-  return (files.length === withIgnored.length ? [files] : [files, withIgnored]).map((all) => {
-    const parts = all.map(({ path, content }) => `${digestOf(content)} ${relativePath(folder, path)}`).sort();
-    return digestOf(
-      JSON.stringify([parts, values, releaseName, namespace, includeCRDs, rerender ?? '', ...assignments]),
-    );
-  });
-}
-
 /** helm reads its flags kind by kind. */
 const FLAG_ORDER = [...Object.values(SET_FLAGS), SET_LITERAL];
 

@@ -15,12 +15,13 @@ import {
   withCallsPiped,
   withoutChance,
 } from '../../engine/chart/templates.ts';
-import { typeTemplatesOfFormat4, withServedTypes } from '../../engine/chart/capabilities.ts';
+import { withServedTypes } from '../../engine/chart/capabilities.ts';
 import { parseParts } from '../../engine/yaml/yaml.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { type HelmOutcome, helmTemplate } from '../programs/helm.ts';
 import type { Chart } from './files.ts';
 import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
+import { typeTemplatesOfFormat4 } from './legacy/typeTemplates.ts';
 
 /** What a chart learns about its release and the cluster. */
 export interface ChartState {

@@ -11,7 +11,7 @@ import type { BuiltChart, ChartContext } from '../chart/build.ts';
 import type { ChartCluster } from '../chart/cluster.ts';
 import { findProgram, missingProgram, type ProgramName } from '../programs/find.ts';
 import { contentTypeOf, seesCluster } from '../../engine/source/contentType.ts';
-import type { Occasion } from '../../engine/objects/kubeObject.ts';
+import type { HelmAction } from '../../engine/objects/kubeObject.ts';
 import { wantsDeleteHooks } from '../../engine/hooks/hook.ts';
 import { buildDiscreetly } from '../chart/discreet.ts';
 import type { PostRenderers } from '../kustomize/postRender.ts';
@@ -21,7 +21,7 @@ import type { HelmSettings } from '../kustomize/inflate.ts';
 /** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
 export type Recipe =
   | { kustomize: { program: string; content: Content; helm?: HelmSettings } }
-  | { output: PackedRender; occasion: Occasion; after?: { program: string; renderers: PostRenderers } };
+  | { output: PackedRender; helmAction: HelmAction; after?: { program: string; renderers: PostRenderers } };
 
 export interface Built {
   /** Undefined for plain YAML. */
@@ -94,10 +94,10 @@ export async function build(
     input,
   };
   const chart = await buildDiscreetly({ metadata, status }, { source, work, values }, context);
-  const occasion = { ...chart.render, ...(wantsDeleteHooks(spec) && { deleteHooks: true }) };
+  const helmAction = { ...chart.render, ...(wantsDeleteHooks(spec) && { deleteHooks: true }) };
   const { postRenderers: renderers = [] } = helm;
   const after = renderers.length > 0 && { after: { program: await installed('kustomize'), renderers } };
-  return { recipe: { output: chart.output, occasion, ...after }, chart };
+  return { recipe: { output: chart.output, helmAction, ...after }, chart };
 }
 
 async function installed(name: ProgramName): Promise<string> {

@@ -30,7 +30,7 @@ export async function manifestsOf(
       const { program, renderers } = recipe.after;
       texts = await postRendered(texts, renderers, { program, decryption, prepare: (file) => file, signal });
     }
-    return texts.map((text) => ({ ...text, occasion: recipe.occasion }));
+    return texts.map((text) => ({ ...text, helmAction: recipe.helmAction }));
   }
   const { program, content, helm } = recipe.kustomize;
   const variables = variablesInUse(given, content.substitute);

@@ -28,20 +28,32 @@ export interface SourceCredentials {
   appApi?: string;
 }
 
-const KEYS: Readonly<Record<keyof SourceCredentials, readonly string[]>> = {
-  username: ['username'],
-  password: ['password'],
-  token: ['bearerToken'],
-  ca: ['ca.crt', 'caFile'],
-  cert: ['tls.crt', 'certFile', 'tlsClientCertData'],
-  key: ['tls.key', 'keyFile', 'tlsClientCertKey'],
-  sshKey: ['identity', 'ssh-privatekey', 'sshPrivateKey'],
-  knownHosts: ['known_hosts'],
-  appId: ['githubAppID'],
-  appInstallation: ['githubAppInstallationID'],
-  appKey: ['githubAppPrivateKey'],
-  appApi: ['githubAppBaseURL', 'githubAppEnterpriseBaseUrl'],
+/** The keys that each field is read from, the usual one first, and whether messages must hide its value. */
+const KEYS: Readonly<Record<keyof SourceCredentials, { keys: readonly string[]; isSecret: boolean }>> = {
+  username: { keys: ['username'], isSecret: false },
+  password: { keys: ['password'], isSecret: true },
+  token: { keys: ['bearerToken'], isSecret: true },
+  ca: { keys: ['ca.crt', 'caFile'], isSecret: false },
+  cert: { keys: ['tls.crt', 'certFile', 'tlsClientCertData'], isSecret: false },
+  key: { keys: ['tls.key', 'keyFile', 'tlsClientCertKey'], isSecret: true },
+  sshKey: { keys: ['identity', 'ssh-privatekey', 'sshPrivateKey'], isSecret: true },
+  knownHosts: { keys: ['known_hosts'], isSecret: false },
+  appId: { keys: ['githubAppID'], isSecret: false },
+  appInstallation: { keys: ['githubAppInstallationID'], isSecret: false },
+  appKey: { keys: ['githubAppPrivateKey'], isSecret: true },
+  appApi: { keys: ['githubAppBaseURL', 'githubAppEnterpriseBaseUrl'], isSecret: false },
 };
+
+/** What no message may contain: the secret values, also without their line break, and the header that is made of them. */
+export function secretsAmong(credentials: SourceCredentials): string[] {
+  const fields = (Object.keys(KEYS) as (keyof SourceCredentials)[]).filter((field) => KEYS[field].isSecret);
+  const values = fields.flatMap((field) => credentials[field] ?? []);
+  return [
+    ...new Set(
+      [...values, ...values.map((value) => value.trim()), authorizationOf(credentials) ?? []].flat(),
+    ),
+  ];
+}
 
 export const TLS_FIELDS = ['ca', 'cert', 'key'] as const;
 export const HTTP_FIELDS = ['username', 'password', 'token', ...TLS_FIELDS] as const;
@@ -57,7 +69,7 @@ export function credentialsOf(
   if (secret === undefined) return {};
   const found = credentialsIfAny(secret, read);
   if (Object.keys(found).length > 0) return found;
-  const known = read.map((field) => KEYS[field][0]).join(', ');
+  const known = read.map((field) => KEYS[field].keys[0]).join(', ');
   const held = [...secret.values.keys()].join(', ') || 'none';
   throw new SourceError(
     `Secret ${secret.name} (from secretRef) has no key that this source reads: use ${known}; its keys: ${held}`,
@@ -70,7 +82,7 @@ export function credentialsIfAny(
   read: readonly (keyof SourceCredentials)[],
 ): SourceCredentials {
   const found = read.flatMap((field) => {
-    const value = KEYS[field].map((key) => secret.values.get(key)).find((one) => one !== undefined);
+    const value = KEYS[field].keys.map((key) => secret.values.get(key)).find((one) => one !== undefined);
     return value === undefined ? [] : [[field, value] as const];
   });
   // A Secret of type `tls` needs both keys, even if they are empty.
@@ -110,7 +122,7 @@ export function tlsOf({ ca, cert, key }: SourceCredentials): SourceCredentials {
 export function tlsSecretOf(credentials: SourceCredentials): SourceSecret | undefined {
   const values = TLS_FIELDS.flatMap((field) => {
     const value = credentials[field];
-    return value === undefined ? [] : [[KEYS[field][0] ?? '', value] as const];
+    return value === undefined ? [] : [[KEYS[field].keys[0] ?? '', value] as const];
   });
   return values.length === 0 ? undefined : { name: '', values: new Map(values) };
 }

@@ -7,7 +7,13 @@ import { MissingRef, SourceError } from '../../engine/source/fetched.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { newest } from '../../engine/source/semver.ts';
 import { ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
-import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
+import {
+  secretsAmong,
+  authorizationOf,
+  credentialsOf,
+  type SourceCredentials,
+  type SourceSecret,
+} from './credentials.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { tlsRemedy } from './refusals.ts';
 import { sshVariables } from './ssh.ts';
@@ -103,10 +109,7 @@ class GitFetch {
     this.#credentials = credentials;
     this.#options = options;
     this.#repository = join(options.folder, 'repository');
-    const authorization = authorizationOf(credentials);
-    this.#redaction.hide(
-      [credentials.password, credentials.token?.trim(), authorization].filter((one) => one !== undefined),
-    );
+    this.#redaction.hide(secretsAmong(credentials));
   }
 
   /** Asks for the newest commit, and fetches it unless it is the one of the last time. @throws SourceError */

@@ -1,6 +1,6 @@
 // Reads the commit or the tag that `verify.object` asks for, and finds its signer.
 import { verifyCommit, verifyTag } from '../verify/git.ts';
-import { firstSigner, type Trust, type Verdict } from '../verify/trust.ts';
+import { firstSigner, type Trust, type SignatureVerdict } from '../verify/trust.ts';
 
 /** Tags of one commit. */
 const MAX_TAGS = 8;
@@ -23,7 +23,10 @@ export async function findGitSigner(fetch: Fetch, trust: Trust): Promise<string>
   return object === 'Commit' ? ofCommit : await firstSigner(`the tag of ${name}`, judgeTags(fetch, trust));
 }
 
-async function* judgeCommit({ ref, commit, git, signal }: Fetch, trust: Trust): AsyncGenerator<Verdict> {
+async function* judgeCommit(
+  { ref, commit, git, signal }: Fetch,
+  trust: Trust,
+): AsyncGenerator<SignatureVerdict> {
   yield await verifyCommit(await git('cat-file', 'commit', commit), trust, signal);
   if (trust.object === 'TagAndCommit' || !ref.startsWith('refs/tags/')) return;
   // For a lightweight tag, this is the commit.
@@ -32,7 +35,7 @@ async function* judgeCommit({ ref, commit, git, signal }: Fetch, trust: Trust): 
 }
 
 /** If the source names no tag, any tag of the commit counts. A set pins its Releases to commits. */
-async function* judgeTags(fetch: Fetch, trust: Trust): AsyncGenerator<Verdict> {
+async function* judgeTags(fetch: Fetch, trust: Trust): AsyncGenerator<SignatureVerdict> {
   const { url, ref, commit, git } = fetch;
   if (ref.startsWith('refs/tags/')) {
     yield await judgeFetchedTag(fetch, trust);
@@ -49,7 +52,7 @@ async function* judgeTags(fetch: Fetch, trust: Trust): AsyncGenerator<Verdict> {
   }
 }
 
-async function judgeFetchedTag({ ref, commit, git, signal }: Fetch, trust: Trust): Promise<Verdict> {
+async function judgeFetchedTag({ ref, commit, git, signal }: Fetch, trust: Trust): Promise<SignatureVerdict> {
   const name = ref.slice('refs/tags/'.length);
   if ((await git('cat-file', '-t', 'FETCH_HEAD')).toString() !== 'tag\n')
     return { flaw: 'missing', detail: `${name} is a lightweight tag` };

@@ -14,7 +14,7 @@ import {
 import type { Registry } from '../registry/registry.ts';
 import { judgeBundle, judgeSimpleSigning } from './cosign.ts';
 import { verifyProvenance } from './openPgp.ts';
-import { keysEndingIn, MAX_SIGNATURE, type Trust, type Verdict } from './trust.ts';
+import { keysEndingIn, MAX_SIGNATURE, type Trust, type SignatureVerdict } from './trust.ts';
 
 /** Referrers of one artifact that are read, and layers of all its signatures. */
 const MAX_READ = 64;
@@ -38,7 +38,7 @@ export async function* judgeArtifact(
   artifact: Artifact,
   trust: Trust,
   signal: AbortSignal,
-): AsyncGenerator<Verdict> {
+): AsyncGenerator<SignatureVerdict> {
   const {
     digest,
     layers,
@@ -129,8 +129,8 @@ function isDescriptor(one: unknown): one is Descriptor {
 async function judgeBlob(
   registry: Registry,
   layer: Descriptor,
-  judge: (blob: Buffer) => Verdict | Promise<Verdict>,
-): Promise<Verdict> {
+  judge: (blob: Buffer) => SignatureVerdict | Promise<SignatureVerdict>,
+): Promise<SignatureVerdict> {
   if (!Number.isInteger(layer.size) || layer.size < 0) return { flaw: 'unreadable' };
   if (layer.size > MAX_SIGNATURE) return { flaw: 'oversized' };
   const blob = await getBlob(registry, layer).catch((error: unknown) => {

@@ -4,7 +4,7 @@ import { jsonIn, jsonObjectIn } from '../../api/json.ts';
 import { valueAt } from '../../engine/objects/pointer.ts';
 import type { Descriptor } from '../registry/content.ts';
 import { verifyBundle } from './sigstore.ts';
-import type { Trust, Verdict } from './trust.ts';
+import type { Trust, SignatureVerdict } from './trust.ts';
 
 /** Any other predicate is an attestation, such as the result of a scan, which does not approve of the artifact. */
 const SIGN = 'https://sigstore.dev/cosign/sign/v1';
@@ -17,7 +17,7 @@ interface Signed {
 }
 
 /** The format of cosign 3: a bundle with a statement about the artifact. */
-export function judgeBundle({ content, digest }: Signed, trust: Trust): Verdict {
+export function judgeBundle({ content, digest }: Signed, trust: Trust): SignatureVerdict {
   const verdict = verifyBundle(jsonObjectIn(content.toString()) ?? {}, trust);
   if ('flaw' in verdict) return verdict;
   const { predicateType, subject } = jsonObjectIn(verdict.payload.toString()) ?? {};
@@ -28,7 +28,7 @@ export function judgeBundle({ content, digest }: Signed, trust: Trust): Verdict 
 }
 
 /** The format of cosign 2: the layer is the statement, and its annotations have the signature. */
-export function judgeSimpleSigning({ layer, content, digest }: Signed, trust: Trust): Verdict {
+export function judgeSimpleSigning({ layer, content, digest }: Signed, trust: Trust): SignatureVerdict {
   const verdict = verifyBundle(asBundle(layer, content), trust, content);
   if ('flaw' in verdict) return verdict;
   const named = String(valueAt(jsonIn(content.toString()), '/critical/image/docker-manifest-digest'));

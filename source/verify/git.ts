@@ -2,13 +2,17 @@
 import { hash } from 'node:crypto';
 import { verifyOpenPgp } from './openPgp.ts';
 import { withFiles } from './program.ts';
-import { invalidEntry, keysEndingIn, MAX_SIGNATURE, type Trust, type Verdict } from './trust.ts';
+import { invalidEntry, keysEndingIn, MAX_SIGNATURE, type Trust, type SignatureVerdict } from './trust.ts';
 
 /** Keeps each byte as it is, whatever the encoding of the message. */
 const BYTES = 'latin1';
 
 /** The signature is a header of the commit, and covers all the rest. */
-export async function verifyCommit(object: Buffer, trust: Trust, signal: AbortSignal): Promise<Verdict> {
+export async function verifyCommit(
+  object: Buffer,
+  trust: Trust,
+  signal: AbortSignal,
+): Promise<SignatureVerdict> {
   const text = object.toString(BYTES);
   const header = /\ngpgsig(?:-sha256)? /.exec(text.split('\n\n', 1)[0] ?? '');
   if (header === null) return { flaw: 'missing' };
@@ -24,7 +28,7 @@ export async function verifyTag(
   wanted: { name: string; commit: string },
   trust: Trust,
   signal: AbortSignal,
-): Promise<Verdict> {
+): Promise<SignatureVerdict> {
   const text = object.toString(BYTES);
   const start = text.lastIndexOf('\n-----BEGIN ') + 1;
   if (start === 0) return { flaw: 'missing' };
@@ -42,7 +46,7 @@ async function verifyDetached(
   payload: string,
   trust: Trust,
   signal: AbortSignal,
-): Promise<Verdict> {
+): Promise<SignatureVerdict> {
   if (signature.length > MAX_SIGNATURE) return { flaw: 'oversized' };
   const files = { signature: Buffer.from(signature, BYTES), payload: Buffer.from(payload, BYTES) };
   if (signature.startsWith('-----BEGIN PGP SIGNATURE')) return await verifyOpenPgp(files, trust, signal);
@@ -56,7 +60,7 @@ async function verifySsh(
   files: Record<'signature' | 'payload', Buffer>,
   trust: Trust,
   signal: AbortSignal,
-): Promise<Verdict> {
+): Promise<SignatureVerdict> {
   const keys = sshKeys(trust);
   const signers = keys.map(({ line }) => `signer ${line}\n`).join('');
   const fingerprintIn = (output: string): string => /SHA256:\S+/.exec(output)?.[0] ?? '';

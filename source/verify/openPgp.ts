@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { keyBlocksIn } from '../../engine/source/armor.ts';
 import { withFiles } from './program.ts';
-import { type Flaw, invalidEntry, keysEndingIn, type Trust, type Verdict } from './trust.ts';
+import { type Flaw, invalidEntry, keysEndingIn, type Trust, type SignatureVerdict } from './trust.ts';
 import { mergedKeyring, type Packet, packetsIn } from './keyring.ts';
 
 /** The status lines of gpgv that refuse a signature. For a revoked key, it exits with 0 all the same. */
@@ -48,7 +48,7 @@ export async function verifyProvenance(
   chart: NamedChart,
   trust: Trust,
   signal: AbortSignal,
-): Promise<Verdict> {
+): Promise<SignatureVerdict> {
   const verdict = await verifyOpenPgp({ signature }, trust, signal);
   if ('flaw' in verdict) return verdict;
   const [about = '', sums = ''] = verdict.text.split(/^(?:\.\.\.|---)\r?\n/m);
@@ -72,7 +72,7 @@ function publicKeys(trust: Trust): Packet[][] {
   });
 }
 
-function readStatus({ hasPassed, output }: { hasPassed: boolean; output: string }): Verdict {
+function readStatus({ hasPassed, output }: { hasPassed: boolean; output: string }): SignatureVerdict {
   const keyIn = (status: string): string | undefined => {
     const [, id, user] = new RegExp(`^\\[GNUPG:\\] ${status} (\\w+)(?: (.+))?$`, 'm').exec(output) ?? [];
     return id && `${user === undefined ? '' : `${user}, `}OpenPGP key ${id}`;

@@ -11,7 +11,7 @@ import {
   Verifier,
 } from '@sigstore/verify';
 import { globMatches } from '../../engine/mutations/target.ts';
-import { type Flaw, invalidEntry, keysEndingIn, type Trust, type Verdict } from './trust.ts';
+import { type Flaw, invalidEntry, keysEndingIn, type Trust, type SignatureVerdict } from './trust.ts';
 
 const ROOT = 'trusted_root.json';
 const KNOWN_FORMAT = /^application\/vnd\.dev\.sigstore\.bundle(?:\+json;version=0\.[123]|\.v0\.3\+json)$/;
@@ -67,7 +67,7 @@ function readBundle(
   }
 }
 
-function verifyKeyless(entity: SignedEntity, trust: Trust): Verdict {
+function verifyKeyless(entity: SignedEntity, trust: Trust): SignatureVerdict {
   if (entity.key.$case !== 'certificate')
     return { flaw: 'stranger', detail: `no *.pub of ${trust.from} verifies it` };
   const root = readTrustRoot(trust);

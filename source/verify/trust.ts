@@ -42,7 +42,7 @@ export interface Flaw {
   detail?: string | undefined;
 }
 
-export type Verdict = { signer: string } | Flaw;
+export type SignatureVerdict = { signer: string } | Flaw;
 
 /** No trusted signature was found. One may still be pushed. */
 export class Untrusted extends SourceError {
@@ -66,7 +66,7 @@ export function isRefusal(error: unknown): boolean {
 /** One trusted signature is enough, so later ones are not even read. @throws Untrusted */
 export async function firstSigner(
   version: string,
-  verdicts: AsyncIterable<Verdict> | Iterable<Verdict>,
+  verdicts: AsyncIterable<SignatureVerdict> | Iterable<SignatureVerdict>,
 ): Promise<string> {
   const flaws: Flaw[] = [];
   for await (const verdict of verdicts) {

@@ -21,8 +21,8 @@ interface Definition {
 
 /** Lines of a release that no longer hold, each with the reason why its stored objects open nevertheless. */
 const MIGRATED: Readonly<Record<string, string>> = {
-  'Release/v1alpha1.status.waves[].applied integer': 'engine/status/migrate.ts',
-  'Release/v1alpha1.status.waves[].completedAt optional': 'engine/status/migrate.ts',
+  'Release/v1alpha1.status.waves[].applied integer': 'engine/status/legacy/statusOfFormat1.ts',
+  'Release/v1alpha1.status.waves[].completedAt optional': 'engine/status/legacy/statusOfFormat1.ts',
   'Release/v1alpha1.status.report.memoryPressure = "moderate"': 'format 1 wrote no reports',
 };
 

@@ -1,4 +1,4 @@
-import { detailsIn } from '../../engine/summary/standing.ts';
+import { detailsIn } from '../../engine/summary/listedState.ts';
 import colors from 'picocolors';
 import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';

@@ -1,7 +1,7 @@
 import { API_VERSION } from '../../api/group.ts';
 import type { Release, ReleaseSpec } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
-import { detailsIn } from '../../engine/summary/standing.ts';
+import { detailsIn } from '../../engine/summary/listedState.ts';
 import type { ApiAccess } from '../controlplane/apiAccess.ts';
 import { WAIT_LIMIT_MS } from '../controlplane/limits.ts';
 

@@ -9,7 +9,7 @@ import {
   type TroubleReason,
 } from '../../engine/summary/consequences.ts';
 import { remedyFor, RULE_SET_REMEDIES } from '../../engine/summary/remedies.ts';
-import { standingOf, STATES, type StateName } from '../../engine/summary/standing.ts';
+import { listedStateOf, STATES, type StateName } from '../../engine/summary/listedState.ts';
 import { recordedOutput } from './output.ts';
 
 const FOLDER = 'docs/on-call';
@@ -217,7 +217,7 @@ function stateOf(reason: TroubleReason): StateName {
     metadata: { name: '' },
     spec: { source: {} },
   };
-  return standingOf(release, { reason, message: '' }).state;
+  return listedStateOf(release, { reason, message: '' }).state;
 }
 
 function pageOf({ path, reason, kind, meaning, check, fix, more, otherwise }: Reason): string {

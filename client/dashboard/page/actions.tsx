@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import type { FleetPage, Offer, ReleasePage } from '../protocol.ts';
-import { commandText } from '../wish.ts';
+import { commandText } from '../userAction.ts';
 import { ActionDialog, filled } from './dialogs.tsx';
 import { hello, here, isLive } from './state.ts';
 

@@ -5,7 +5,7 @@ import { READY_MEANINGS } from '../../../api/conditions.ts';
 import { CONSEQUENCES, isTrouble } from '../../../engine/summary/consequences.ts';
 import { remedyFor } from '../../../engine/summary/remedies.ts';
 import type { ActionResult, Offer, Preview, ReleasePage } from '../protocol.ts';
-import { commandText, type Wish } from '../wish.ts';
+import { commandText, type UserAction } from '../userAction.ts';
 import { Command, useAnswer } from './parts.tsx';
 import { act, changes, preview } from './server.ts';
 import { detail, hello, here } from './state.ts';
@@ -44,8 +44,8 @@ export function Close({ close }: { close: () => void }) {
   );
 }
 
-/** The wish with what was typed, and placeholders for the rest. */
-export function filled({ wish, asks = [], typed }: Offer, version = '', reason = ''): Wish {
+/** The request with what was typed, and placeholders for the rest. */
+export function filled({ wish, asks = [], typed }: Offer, version = '', reason = ''): UserAction {
   return {
     ...wish,
     ...(asks.includes('version') ? { version: version || 'VERSION' } : {}),
@@ -149,7 +149,7 @@ function Field({
 }
 
 /** Undefined while it is compared. */
-function usePreview(wish: Wish, compared: Offer['preview'], facts: string): Preview | undefined {
+function usePreview(wish: UserAction, compared: Offer['preview'], facts: string): Preview | undefined {
   const { namespace, name } = wish;
   const ask = async () => ({ facts, found: compared && (await preview({ namespace, name, ...compared })) });
   const answer = useAnswer(ask, [facts]);

@@ -1,4 +1,4 @@
-import { STATES } from '../../../engine/summary/standing.ts';
+import { STATES } from '../../../engine/summary/listedState.ts';
 import type { Row } from '../protocol.ts';
 import { Left, Link } from './parts.tsx';
 import { rows } from './state.ts';

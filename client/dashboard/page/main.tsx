@@ -2,7 +2,7 @@ import { batch, effect, useSignal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect, useErrorBoundary } from 'preact/hooks';
 import { firstLines } from '../../../api/text.ts';
-import { STATES } from '../../../engine/summary/standing.ts';
+import { STATES } from '../../../engine/summary/listedState.ts';
 import type { Trouble } from '../protocol.ts';
 import { Fleet } from './fleet.tsx';
 import { Help, listenToKeys } from './keys.tsx';

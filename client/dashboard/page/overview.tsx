@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useRef, useState } from 'preact/hooks';
-import { type StateName, STATES } from '../../../engine/summary/standing.ts';
+import { type StateName, STATES } from '../../../engine/summary/listedState.ts';
 import type { Row as RowData } from '../protocol.ts';
 import { Lanes } from './lanes.tsx';
 import { Command, Fold, grouped, Left, Link, Since, State } from './parts.tsx';

@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
-import { type StateName, STATES } from '../../../engine/summary/standing.ts';
+import { type StateName, STATES } from '../../../engine/summary/listedState.ts';
 import { span } from '../../text/span.ts';
 import { open } from './server.ts';
 import { calmNow, hello, hidden, now, route } from './state.ts';

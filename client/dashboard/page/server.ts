@@ -33,12 +33,12 @@ function headers(): HeadersInit {
 }
 
 let stream: AbortController | undefined;
-let silence: ReturnType<typeof setTimeout> | undefined;
+let idleTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** A command that hangs or is suspended keeps its connections open. */
 function expectBeat(): void {
-  clearTimeout(silence);
-  silence = setTimeout(() => {
+  clearTimeout(idleTimer);
+  idleTimer = setTimeout(() => {
     if (!document.hidden && connection.value !== 'denied') connection.value = 'stopped';
   }, 2.5 * BEAT_MS);
 }

@@ -10,7 +10,7 @@ import type {
   Trouble,
   SetGrid,
 } from '../protocol.ts';
-import { withFlags } from '../wish.ts';
+import { withFlags } from '../userAction.ts';
 
 /** What the page shows: the list, or one Release, Fleet or set. */
 export type Route =

@@ -14,13 +14,14 @@ import { listObjects } from '../rendering/listing.ts';
 import { confirmTarget } from '../start/target.ts';
 import { heldForHealth, neededNow } from './needed.ts';
 import { isRelease } from '../../../engine/plan/deletion.ts';
-import { markRedundant, prune } from './prune.ts';
+import { markRedundant, prune } from '../../deletion/pruning/prune.ts';
 import { keepRender } from '../rendering/render.ts';
 import { describe, keyString } from '../../../api/object.ts';
 import { Halt } from '../../base/halt.ts';
 import type { Change } from '../../waves/object.ts';
 import { replaceStuckPods } from './stuckPods.ts';
 import { clearForInventory, clearHolders } from './holders.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 export interface ApplyInput extends Omit<ApplyOptions, 'healthOf'> {
   jobs: readonly JobRecord[];
@@ -146,10 +147,10 @@ async function pruneInTime(
   current: CurrentRender,
   healthOf: HealthOf | undefined,
 ): Promise<Halt | undefined> {
-  const { prune: policy, mode } = run.release.spec.syncPolicy ?? {};
+  const { prunesWhenHealthy, mode } = policyOf(run.release);
   // What the failed version has added may be what keeps the one before from becoming healthy.
   const isHeld =
-    policy?.after === 'Healthy' &&
+    prunesWhenHealthy &&
     current.purpose !== 'Rollback' &&
     redundantEntries(current.inventory, current.plan).length > 0;
   const health = isHeld && healthOf !== undefined ? overallHealth(run, current, healthOf) : undefined;

@@ -2,7 +2,7 @@ import { type ObjectKey, storeKey } from '../../../api/object.ts';
 import { isRelease, isSet } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import { unpruned } from './prune.ts';
+import { unpruned } from '../../deletion/pruning/prune.ts';
 
 /** The Releases and sets of a render that this controller sees, without the Release itself. */
 export function childrenOf({ services, release }: ReleaseRun, { plan }: CurrentRender): ObjectKey[] {

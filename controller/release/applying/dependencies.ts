@@ -7,7 +7,7 @@ import {
   dependenciesOf,
   type Dependency,
   judgeDependencies,
-  type Known,
+  type KnownDependencies,
   mayWait,
 } from '../../../engine/waves/dependencies.ts';
 import { waveProgress } from '../../../engine/waves/health.ts';
@@ -19,6 +19,7 @@ import { applyRender, type Observed } from './apply.ts';
 import { withoutForeign } from './handOver.ts';
 import type { Findings } from '../outcome/found.ts';
 import { lastApplied, type Records } from '../rendering/render.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 /** Releases that are read to explain a wait, besides the own dependencies. */
 const MAX_FURTHER = 32;
@@ -56,7 +57,7 @@ export async function unmetDependencies(
 async function readChains(
   { services, release, signal }: ReleaseRun,
   own: readonly Dependency[],
-): Promise<Known> {
+): Promise<KnownDependencies> {
   const known = new Map<string, Release | 'missing' | 'unreadable'>();
   const wanted = [...own];
   // The loop also visits what it adds.
@@ -90,7 +91,7 @@ export async function keepLastApplied(
   const { spec, status = {} } = run.release;
   // The rollback does that, by its own rules for adopted objects and Jobs.
   if (judgesStranded(run.release) && isTakenBack(status.stranded)) return {};
-  const last = spec.syncPolicy?.mode === 'Manual' ? undefined : await lastApplied(run, current);
+  const last = policyOf({ spec }).isManual ? undefined : await lastApplied(run, current);
   if (last === undefined) return {};
   const before = waveProgress(status.waves === undefined ? {} : { waves: status.waves });
   const { own } = await withoutForeign(run, { ...last, spared: last.rendered.renderRef });

@@ -3,7 +3,7 @@ import { firstLines } from '../../../api/text.ts';
 import { OwnershipConflict } from '../../../apply/cluster/errors.ts';
 import { withoutObjects } from '../../../engine/rollout/renders.ts';
 import { waitForHeir } from '../../../engine/prune/verdict.ts';
-import { markLeaving } from '../asking/verdicts.ts';
+import { markLeaving } from '../../deletion/asking/verdicts.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import type { Findings } from '../outcome/found.ts';

@@ -9,7 +9,8 @@ import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { ApiError, isRetryable } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import { pruneEntries } from './prune.ts';
+import { pruneEntries } from '../../deletion/pruning/prune.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 export function searchOf({ services, release, signal }: ReleaseRun, current: CurrentRender): HolderSearch {
   return { ...current, target: services.target, release, renderRef: current.rendered.renderRef, signal };
@@ -46,7 +47,7 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
   if (first === undefined) return stop;
   // After a rollback, a deleted one would come back at once.
   const advice =
-    release.spec.syncPolicy?.prune?.orphaned === true && current.purpose !== 'Rollback' && first.kept !== true
+    policyOf(release).prunes && current.purpose !== 'Rollback' && first.kept !== true
       ? `first apply a version with neither ${first.kind}`
       : 'delete it';
   const what =

@@ -18,7 +18,7 @@ import { PODS } from '../../../kube/resource.ts';
 import { isForbidden, unless } from '../../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { loadEarlier } from '../rendering/render.ts';
-import { prunes } from './prune.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 // Which of the objects that have left the render are not pruned yet (docs/reference/deletion.md, "Prune and deletion").
 
@@ -31,7 +31,7 @@ export async function neededNow(
   healthOf: HealthOf | undefined,
 ): Promise<Set<InventoryEntry>> {
   const { plan, inventory } = current;
-  if (healthOf === undefined || run.release.spec.syncPolicy?.mode === 'Manual') return new Set();
+  if (healthOf === undefined || policyOf(run.release).isManual) return new Set();
   const leaving = redundantEntries(inventory, plan);
   if (leaving.length === 0) return new Set();
   const unhealthy = unhealthyOf(current, healthOf);
@@ -56,7 +56,7 @@ async function ofOldPods(
   { plan }: CurrentRender,
   settings: readonly InventoryEntry[],
 ): Promise<InventoryEntry[]> {
-  if (settings.length === 0 || !prunes(release)) return [];
+  if (settings.length === 0 || !policyOf(release).prunes) return [];
   const workloads = Map.groupBy(objectsOfPlan(plan).filter(keepsOldPods), ({ key }) => key.namespace);
   const found: InventoryEntry[] = [];
   for (const [namespace, own] of workloads) {

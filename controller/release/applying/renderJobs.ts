@@ -4,7 +4,7 @@ import type { JobRecord } from '../../../api/release.ts';
 import { isJob } from '../../../engine/health/workloads.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import { deleteObjects } from '../../waves/deleteObjects.ts';
+import { deleteObjects } from '../../deletion/objects/deleteObjects.ts';
 import { Halt } from '../../base/halt.ts';
 import { recordsOf } from '../../../engine/plan/jobRecord.ts';
 

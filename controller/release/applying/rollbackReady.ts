@@ -6,13 +6,13 @@ import { OwnershipConflict } from '../../../apply/cluster/errors.ts';
 import { refuseOwned } from '../../../apply/live/ownership.ts';
 import { objectsOfPlan, type Plan, type PlannedObject, planOf } from '../../../engine/plan/plan.ts';
 import { planFor } from '../../../engine/plan/chartPlan.ts';
-import { rollsBack } from '../../../engine/rollout/rollout.ts';
 import type { Observation } from '../../../engine/status/conditions.ts';
 import { ApiError, ConnectionError } from '../../../kube/transport/errors.ts';
 import { RegistryError } from '../../../source/registry/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import type { Found } from '../outcome/found.ts';
 import { planRender } from '../rendering/render.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 const NAMED = 10;
 const ONLY_OBJECTS = 'data is not judged';
@@ -27,7 +27,7 @@ export async function testRollback(
   const { renderRef } = current.rendered;
   const to = status.lastHealthy?.renderRef;
   const isNew = applied?.by === 'Sync' && status.lastSuccessful?.renderRef !== renderRef;
-  if (!isNew || !rollsBack(spec.failurePolicy?.rollback) || to === undefined || to === renderRef) return {};
+  if (!isNew || !policyOf({ spec }).rollsBack || to === undefined || to === renderRef) return {};
   try {
     return { rollbackReady: await dryRunOf(run, current, to) };
   } catch (error) {

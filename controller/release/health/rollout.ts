@@ -1,4 +1,3 @@
-import { DEFAULTS } from '../../../api/limits.ts';
 import type { Release, Attempt, JobRecord } from '../../../api/release.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
@@ -26,9 +25,9 @@ import {
   type Rollout,
   type Situation,
   allHealthy,
-  deadlineMsOf,
 } from '../../../engine/rollout/rollout.ts';
 import { restartDeadline, type SyncMoment } from '../../../engine/rollout/deadline.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 /** What the steps of a rollout start from. None of them changes it. */
 export interface Rolling {
@@ -134,11 +133,12 @@ function situationOf(
   { rendered, postSync }: CurrentRender,
   input: RolloutInput,
 ): Situation {
-  const { failurePolicy, syncPolicy, pin } = release.spec;
+  const { pin } = release.spec;
+  const { rollback, deadlineMs, mode } = policyOf(release);
   return {
-    rollback: failurePolicy && (failurePolicy.rollback ?? DEFAULTS.rollback),
-    deadlineMs: deadlineMsOf(release),
-    mode: syncPolicy?.mode ?? DEFAULTS.syncMode,
+    rollback,
+    deadlineMs,
+    mode,
     renderRef: rendered.renderRef,
     isPinned: pin !== undefined,
     wasPinned: false,
@@ -175,7 +175,7 @@ export function rolloutAt(
 ): Rollout | undefined {
   return restartDeadline(rollout, moment, {
     isPinned: release.spec.pin !== undefined,
-    deadlineMs: deadlineMsOf(release),
+    deadlineMs: policyOf(release).deadlineMs,
     now: services.now().getTime(),
   });
 }

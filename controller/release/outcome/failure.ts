@@ -4,7 +4,7 @@ import type { Release, ReleaseStatus } from '../../../api/release.ts';
 import { type ReleaseNews, withNews } from '../../../engine/notifications/news.ts';
 import { timestamp, withCondition } from '../../../engine/status/conditions.ts';
 import { endRequests, waitingRequest, withRequestTaken } from '../../../engine/status/syncRequests.ts';
-import { detailsIn, summaryOf } from '../../../engine/summary/standing.ts';
+import { detailsIn, summaryOf } from '../../../engine/summary/listedState.ts';
 import { ConnectionError } from '../../../kube/transport/errors.ts';
 import type { Failure } from '../../base/unexpected.ts';
 import { type Services, signatureOf } from '../../run/services.ts';

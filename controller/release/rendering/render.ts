@@ -33,6 +33,7 @@ import { dropOldestRender } from './room.ts';
 import { editsOf } from './edits.ts';
 import { sourceInputs } from '../../../engine/waves/inputs.ts';
 import { isWhollyApplied } from './listing.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 /** The render that the spec of a Release selects. */
 export interface WantedRender {
@@ -71,7 +72,7 @@ export async function renderSource(
   };
   try {
     const rendered = await services.renderer.render(services.target, release, input, signal);
-    services.wishes.set(release, rendered, { inputs, hasBases: (source.bases ?? []).length > 0 });
+    services.wantedObjects.set(release, rendered, { inputs, hasBases: (source.bases ?? []).length > 0 });
     const current = rendered.chart && currentChart(rendered.chart, source, chart);
     return { rendered, revision: source.revision, chart: current, inputs };
   } catch (error) {
@@ -190,7 +191,7 @@ const plans = new WeakMap<ReleaseRender, { configured: SyncStrategy | undefined;
  * @throws Halt `RenderFailed` for objects that only Convoy writes and for hooks that are not Jobs; `OrderInvalid`
  */
 export function planRender(rendered: ReleaseRender, release: Release): Plan {
-  const configured = release.spec.syncPolicy?.defaultStrategy;
+  const configured = policyOf(release).defaultStrategy;
   const known = plans.get(rendered);
   if (known !== undefined && known.configured === configured) return planFor(known.plan, release);
   const plan = planObjects(rendered.objects, configured);

@@ -19,6 +19,7 @@ import {
   whyRolloutFailed,
 } from '../health/rollout.ts';
 import type { Prepared } from './attempt.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 /** The state from which this reconcile sends waves. */
 interface WavesStart extends ApplyInput {
@@ -95,6 +96,6 @@ async function postSync(
   const unhealthy = typeof health === 'object' && health.reason !== 'AllHealthy' ? health : undefined;
   const isLate = whyRolloutFailed(release, rollout) !== undefined;
   const hasPassed = await hooks.postSync({ isHealthy: unhealthy === undefined, isLate });
-  if (hasPassed || unhealthy === undefined || release.spec.syncPolicy?.mode !== 'Manual') return;
+  if (hasPassed || unhealthy === undefined || !policyOf(release).isManual) return;
   throw new Halt(unhealthy.message, { reason: unhealthy.reason, resume: 'event' });
 }

@@ -1,5 +1,5 @@
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
-import { MAX_WITNESSES } from '../../../api/limits.ts';
+import { MAX_CANARIES } from '../../../api/limits.ts';
 import type { Gate } from './gate.ts';
 import { runs } from '../members/member.ts';
 import { isLive, type LiveUpdate, type Update } from '../members/updates.ts';
@@ -59,13 +59,13 @@ export function candidatesOf(live: readonly LiveUpdate[], rollout: FleetRollout)
   });
 }
 
-/** A member of a set for whose application none of the witnesses stands. */
-export function firstUnwitnessed(
+/** A member of a set for whose application none of the canaries stands. */
+export function firstWithoutCanary(
   live: readonly LiveUpdate[],
-  witnesses: readonly LiveUpdate[],
+  canaries: readonly LiveUpdate[],
   { spec }: FleetRollout,
 ): LiveUpdate | undefined {
-  const proven = new Set(witnesses.map(({ member }) => member.application));
+  const proven = new Set(canaries.map(({ member }) => member.application));
   return live.find(
     ({ member: { application, version, isEmpty } }) =>
       application !== undefined && !proven.has(application) && (version !== spec.version || !isEmpty),
@@ -73,7 +73,7 @@ export function firstUnwitnessed(
 }
 
 /** The candidates that run the version and pass the gate at this moment. Those with traffic come first. */
-export function witnessesOf(
+export function passingCanaries(
   candidates: readonly LiveUpdate[],
   { rollout, gate }: { rollout: FleetRollout; gate: Gate },
 ): LiveUpdate[] {
@@ -83,8 +83,8 @@ export function witnessesOf(
 }
 
 /** The UIDs that a soak begins with. */
-export function uidsOf(witnesses: readonly LiveUpdate[]): string[] {
-  return witnesses.slice(0, MAX_WITNESSES).map(({ record }) => record.uid);
+export function uidsOf(canaries: readonly LiveUpdate[]): string[] {
+  return canaries.slice(0, MAX_CANARIES).map(({ record }) => record.uid);
 }
 
 /** Why a member proves nothing, even if it passes the gate. */

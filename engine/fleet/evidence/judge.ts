@@ -7,12 +7,12 @@ import type { Gating, Signal } from './signals.ts';
 export type Baseline = NonNullable<FleetWaveMember['baseline']>;
 
 /** Whether a member passes the gate. Missing data never passes. */
-export type Verdict =
+export type SignalVerdict =
   | { is: 'passing' }
   | { is: 'unmeasured'; signal?: string; lacks?: 'baseline' | 'version' | 'traffic' }
   | Breach;
 
-const PASSING: Verdict = { is: 'passing' };
+const PASSING: SignalVerdict = { is: 'passing' };
 
 /** A signal that fails. */
 export interface Breach {
@@ -34,7 +34,7 @@ export interface Measured extends Gating {
 }
 
 /** Judges one member by every signal that it has. */
-export function judge(member: Member, measured: Measured): Verdict {
+export function judge(member: Member, measured: Measured): SignalVerdict {
   const { signals, baseline = {}, before, counted = {}, drift = {} } = measured;
   if (member.inSet?.standIn !== undefined) return PASSING;
   if (!isMeasured(member, measured)) return { is: 'unmeasured' };

@@ -14,7 +14,7 @@ export interface Promoting {
   /** Its rollouts, by number. */
   rollouts: readonly FleetRollout[];
   /** Why no controller is behind the status, if that is known. */
-  silence?: string | undefined;
+  whyStale?: string | undefined;
 }
 
 /** The condition of `fleet gate` and `spec.requires`: the version is wanted and completed, and the members run it and are ready. */
@@ -50,8 +50,8 @@ export function whyUnready({ members, version = '' }: FleetStatus, allowUnready:
 }
 
 /** Why the status of the Fleet, with its counts of members, may be old; undefined if it is current. */
-function doubtAbout({ fleet: { metadata, status = {} }, silence }: Promoting): string | undefined {
-  if (silence !== undefined) return silence;
+function doubtAbout({ fleet: { metadata, status = {} }, whyStale }: Promoting): string | undefined {
+  if (whyStale !== undefined) return whyStale;
   if (hasUnexpectedError(status.conditions)) return conditionOf(status.conditions, 'Ready')?.message;
   const { observedGeneration = metadata.generation } = status;
   return observedGeneration === metadata.generation

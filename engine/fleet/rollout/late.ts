@@ -1,5 +1,5 @@
 import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
-import { isMeasured, type Verdict } from '../evidence/judge.ts';
+import { isMeasured, type SignalVerdict } from '../evidence/judge.ts';
 import { awaitsAnswer } from '../evidence/gate.ts';
 import type { Look } from './look.ts';
 import { isCandidate } from '../evidence/schedule.ts';
@@ -40,7 +40,7 @@ export function whyLate(late: LiveUpdate, { rollout, schedule, gate }: Look): st
 }
 
 /** Why the gate cannot judge a member that runs the version and has data. */
-export function whyUnjudged(verdict: Verdict): string | undefined {
+export function whyUnjudged(verdict: SignalVerdict): string | undefined {
   if (verdict.is !== 'unmeasured') return undefined;
   const { signal = '' } = verdict;
   if (verdict.lacks === 'baseline')

@@ -2,7 +2,7 @@ import { parseDuration } from '../../../api/duration.ts';
 import { count } from '../../../api/text.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { areTooManyUnreachable, tooManyAway } from '../evidence/budget.ts';
-import { candidatesOf, doubtAbout, firstUnwitnessed, uidsOf, witnessesOf } from '../evidence/canary.ts';
+import { candidatesOf, doubtAbout, firstWithoutCanary, uidsOf, passingCanaries } from '../evidence/canary.ts';
 import { type Failing, isFinished } from '../evidence/gate.ts';
 import { sinceMs } from '../members/clock.ts';
 import { whyLate } from './late.ts';
@@ -29,49 +29,48 @@ export function soak(look: Look): RolloutChange {
       'Updating',
     );
   const candidates = canary ? candidatesOf(look.live, look.rollout) : [];
-  const present = canary && witnessesOf(candidates, look);
-  if (present?.length === 0) return withoutWitness(look, candidates);
-  const waiting = present && firstUnwitnessed(look.live, present, look.rollout)?.member;
+  const present = canary && passingCanaries(candidates, look);
+  if (present?.length === 0) return withoutCanary(look, candidates);
+  const waiting = present && firstWithoutCanary(look.live, present, look.rollout)?.member;
   if (waiting !== undefined) {
     const alike = candidates.filter(({ member }) => member.application === waiting.application);
-    if (alike.length > 0) return withoutWitness(look, alike);
+    if (alike.length > 0) return withoutCanary(look, alike);
     const why = `no member of wave ${look.schedule.wave} has the application of ${waiting.key}, so nothing proves its change`;
     return { status: paused(look, { ...inconclusive(why), member: waiting.key }) };
   }
   // The same member has to hold from the first moment to the last.
-  const witnesses = present?.filter(({ record }) => canary?.witnesses?.includes(record.uid) === true);
+  const canaries = present?.filter(({ record }) => canary?.witnesses?.includes(record.uid) === true);
   if (clock.healthyFrom === undefined) return startSoak(look, present);
-  if (witnesses?.length === 0) return startOver(look, 'the soak starts over with another member');
+  if (canaries?.length === 0) return startOver(look, 'the soak starts over with another member');
   // A query that was answered before says nothing about the new version.
   const neededMs = Math.max(soakMsOf(look), Math.min(look.situation.answersAgeMs, MAX_ANSWER_AGE_MS));
   if (sinceMs(clock, clock.healthyFrom) < neededMs)
-    return { status: canary && witnesses ? { canary: { ...canary, witnesses: uidsOf(witnesses) } } : {} };
-  return endSoak(look, witnesses, neededMs);
+    return { status: canary && canaries ? { canary: { ...canary, witnesses: uidsOf(canaries) } } : {} };
+  return endSoak(look, canaries, neededMs);
 }
 
-function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined, soakMs: number): RolloutChange {
+function endSoak(look: Look, canaries: readonly LiveUpdate[] | undefined, soakMs: number): RolloutChange {
   const { live, schedule, situation, rollout } = look;
   const { wave } = schedule;
-  const members = witnesses ?? live.filter((update) => update.wave === wave);
+  const members = canaries ?? live.filter((update) => update.wave === wave);
   const starting = whoStarts(look, members, soakMs);
   if (starting !== undefined)
     return { updates: starting.updates, status: waitingFor(look, 'Soak', starting.message) };
   const checked = situation.gating.signals.filter(({ onBreach }) => onBreach !== 'Observe');
   const busy = members.find(({ member }) => checked.every(({ name }) => !member.idle.has(name)));
-  const isExcused =
-    rollout.spec.completedBefore || (witnesses === undefined && look.status.idleWave === wave);
+  const isExcused = rollout.spec.completedBefore || (canaries === undefined && look.status.idleWave === wave);
   const isIdle = members.length > 0 && busy === undefined && !isExcused;
   const lost =
     rollout.spec.completedBefore || look.status.idleWave === wave ? undefined : lostTraffic(live, wave);
   const why = isIdle
-    ? `no member of wave ${wave} has enough traffic${witnesses ? ': send traffic to one, and resume' : ''}`
+    ? `no member of wave ${wave} has enough traffic${canaries ? ': send traffic to one, and resume' : ''}`
     : lost;
   if (why !== undefined) return { status: { ...paused(look, inconclusive(why)), idleWave: wave } };
-  return completeWave(look, witnesses && busy && { wave, provenBy: busy.member.key });
+  return completeWave(look, canaries && busy && { wave, provenBy: busy.member.key });
 }
 
 /** No member of the canary runs the version and passes the gate. */
-function withoutWitness(look: Look, candidates: readonly LiveUpdate[]): RolloutChange {
+function withoutCanary(look: Look, candidates: readonly LiveUpdate[]): RolloutChange {
   const { rollout, gate, clock, schedule } = look;
   const hopeful = candidates.find(({ record }) => record.state !== 'Failed');
   if (hopeful === undefined) return noCanary(look);
@@ -153,7 +152,7 @@ function withNewDeadline(look: Look): Look {
   return { ...look, clock: { ...look.clock, deadlineFrom: look.clock.now } };
 }
 
-function startSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): RolloutChange {
+function startSoak(look: Look, canaries: readonly LiveUpdate[] | undefined): RolloutChange {
   const { clock, schedule, situation, canary, status } = look;
   const { lastFailed } = status;
   const again =
@@ -162,7 +161,7 @@ function startSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Ro
     status: {
       clock: { ...clock, healthyFrom: clock.now },
       healthySince: timestamp(situation.now),
-      ...(canary && witnesses && { canary: { ...canary, witnesses: uidsOf(witnesses) } }),
+      ...(canary && canaries && { canary: { ...canary, witnesses: uidsOf(canaries) } }),
       ...waitingFor(look, 'Soak', `the gate must hold for ${soakOf(look)} in wave ${schedule.wave}${again}`),
     },
   };

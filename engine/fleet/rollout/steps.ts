@@ -113,7 +113,7 @@ export function expedite(look: Look): RolloutChange {
     .filter(isLive)
     .filter((update) => !isLeftBehind(update, look) && !isDoneAtOnce(update, look));
   const isUnchanged = updates.every((update, index) => update === gate.updates[index]);
-  if (isUnchanged && open.length === 0) return withoutWitness(look) ?? endRollout(look);
+  if (isUnchanged && open.length === 0) return withoutCanary(look) ?? endRollout(look);
   if (hold !== undefined && open.some(({ record }) => isDue(record, schedule.attempt)))
     return held(look, hold);
   const who = `${open.length} of ${count(live.length, 'member')} must run the version and be ready`;
@@ -127,7 +127,7 @@ function isDoneAtOnce({ record, member }: LiveUpdate, { rollout }: Look): boolea
 }
 
 /** A version that is new to the Fleet does not complete before a pod is ready with it. */
-function withoutWitness(look: Look): RolloutChange | undefined {
+function withoutCanary(look: Look): RolloutChange | undefined {
   const { gate, live, rollout, status } = look;
   const isTaken = gate.updates.some(({ record }) => record.state === 'Converged');
   if (!isTaken || rollout.spec.completedBefore || status.canary?.provenBy !== undefined) return undefined;

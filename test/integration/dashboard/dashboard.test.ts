@@ -15,7 +15,7 @@ import {
 } from '../../support/releases.ts';
 import { CANARY } from '../../support/canary.ts';
 import { useController } from '../../support/useController.ts';
-import { FLEET_VERBS, RELEASE_VERBS, type Verb } from '../../../client/dashboard/wish.ts';
+import { FLEET_VERBS, RELEASE_VERBS, type Verb } from '../../../client/dashboard/userAction.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import type { Dashboard } from './address.ts';
 import { usePages } from './browser.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RESOURCES } from '../../../api/group.ts';
-import { RELEASE_VERBS } from '../../../client/dashboard/wish.ts';
+import { RELEASE_VERBS } from '../../../client/dashboard/userAction.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { configMapYaml, createRelease, waitForReady, releasesPath } from '../../support/releases.ts';
 import { mayDo } from '../../support/mayDo.ts';

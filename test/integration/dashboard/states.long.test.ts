@@ -3,7 +3,7 @@ import type { ReadyReason } from '../../../api/conditions.ts';
 import { resourcePath } from '../../../kube/resource.ts';
 import { RESOURCES } from '../../../api/group.ts';
 import type { Release } from '../../../api/release.ts';
-import { summaryOf } from '../../../engine/summary/standing.ts';
+import { summaryOf } from '../../../engine/summary/listedState.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { applied, condition, digest, entry, health } from '../../unit/plugin/release.ts';
 import { createHandmade } from '../plugin/handmade.ts';

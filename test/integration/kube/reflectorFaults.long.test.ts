@@ -34,7 +34,7 @@ describe('a reflector behind a proxy', () => {
   test('that freezes a connection gives up the watch and resumes on a new connection', async () => {
     const proxy = await useFaultyProxy(plane().port);
     const target = { kubeconfigPath: plane().kubeconfigPath, server: proxy.url };
-    const story = await mirror(target, MINE, { silenceMs: 1500 });
+    const story = await mirror(target, MINE, { idleMs: 1500 });
     await create('frozen');
     await story.until('add frozen');
     proxy.freeze();

@@ -1,4 +1,4 @@
-import { detailsIn } from '../../../engine/summary/standing.ts';
+import { detailsIn } from '../../../engine/summary/listedState.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { subjectsOf, witnessesOf } from '../../../controller/fleet/currentHealth.ts';
-import type { Known } from '../../../controller/fleet/known.ts';
+import { subjectsOf, healthSourcesOf } from '../../../controller/fleet/currentHealth.ts';
+import type { KnownFleet } from '../../../controller/fleet/known.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import { Freshness } from '../../../controller/fleet/freshness.ts';
 
@@ -40,9 +40,9 @@ test('the next ticks report a failure, and a later one tries again', async () =>
 
 test('a catch-up does not cover a required Fleet that has its first tick later, nor another version', async () => {
   const member = { key: 'apps/own', version: '1.1.0', isHealthy: true, isReachable: true };
-  const fleet = (uid: string, ...members: object[]) => ({ uid, view: { members } }) as unknown as Known;
-  const subjects = (version: string, required: Known) =>
-    subjectsOf(witnessesOf({ spec: { version } } as FleetRollout, fleet('prod'), [required]));
+  const fleet = (uid: string, ...members: object[]) => ({ uid, view: { members } }) as unknown as KnownFleet;
+  const subjects = (version: string, required: KnownFleet) =>
+    subjectsOf(healthSourcesOf({ spec: { version } } as FleetRollout, fleet('prod'), [required]));
   const freshness = new Freshness(() => undefined);
   freshness.renew(subjects('1.1.0', fleet('staging')), () => Promise.resolve());
   await vi.advanceTimersByTimeAsync(0);

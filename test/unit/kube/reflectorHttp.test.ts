@@ -76,7 +76,7 @@ describe('a reflector over real connections', () => {
   });
 
   it('gives up a half-open connection and closes it', async () => {
-    const { collection, http, tale } = await mirror({ silenceMs: 100 });
+    const { collection, http, tale } = await mirror({ idleMs: 100 });
     await tale.settled(() => collection.connections === 1);
     // The limit also applies to the first list, which a slow machine repeats.
     const listed = collection.lists.length;

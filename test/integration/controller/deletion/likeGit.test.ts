@@ -16,8 +16,8 @@ const FIXED = sized<number[]>({
   long: [1_937_111_663, 1_937_111_756, 1_937_111_763, 1_937_111_791],
 });
 const drawn = Array.from({ length: repeats({ short: 1, long: 10 }) }, (_, index) => SEED + index);
-/** This one has found a fault with a set. */
-const WIDE = sized<number[]>({ short: [], long: [6038] });
+/** These have found a fault with a set, and a Secret whose wait began again and again. */
+const WIDE = sized<number[]>({ short: [], long: [6038, 887_478_220] });
 const seeds = [...drawn, ...FIXED, ...WIDE];
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
 

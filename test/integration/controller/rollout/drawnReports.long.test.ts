@@ -7,7 +7,7 @@ import type { Release } from '../../../../api/release.ts';
 import { entriesOf } from '../../../../apply/stored/inventoryShards.ts';
 import { whyReport } from '../../../../client/why/whyReport.ts';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
-import { waveStandingOf } from '../../../../engine/waves/clusterWave.ts';
+import { clusterWaveStatusOf } from '../../../../engine/waves/clusterWave.ts';
 import { releasePage } from '../../../../plugin/release/statusPage.ts';
 import { repeats, SEED } from '../../../support/size.ts';
 import { reconciles } from '../drift/reconcileRequests.ts';
@@ -79,7 +79,7 @@ async function lies(incident: Incident, release: Release) {
     '`why` does not name the Deployment': !up && !named,
     '`why` blames a Deployment that is well': up && named,
     '`status` does not list the Deployment': !up && !page.some((line) => /^\w+ +0 .*Deployment/.test(line)),
-    'its wave is shown as done': !up && waves[0]?.standing.phase === 'done',
+    'its wave is shown as done': !up && waves[0]?.progress.phase === 'done',
     'the inventory lacks an object': state.only.some(
       (n) => !inventory.some(({ name }) => name === `only-${n}`),
     ),
@@ -87,7 +87,7 @@ async function lies(incident: Incident, release: Release) {
     'Ready although a postSync hook fails': ready?.reason === 'Applied' && source.includes('postSync'),
     'RolledBack, but the wanted version runs': ready?.reason === 'RolledBack' && state.web === wanted,
     'Healthy for a generation that is not applied':
-      waveStandingOf(release)?.isHealthy === true &&
+      clusterWaveStatusOf(release)?.isHealthy === true &&
       state.web !== wanted &&
       !incident.isManual &&
       ready?.reason !== 'RolledBack',

@@ -13,7 +13,9 @@ test('A Release names a CRD that a restore has not brought back, and goes on whe
   await install();
   await plane().kubectl('delete', 'crd', `releaseinventories.${GROUP}`);
   const controller = await ControllerProcess.start(kubeconfigPath, ['--act-as-controller']);
-  onTestFinished(async () => void (await controller.stop()));
+  onTestFinished(async () => {
+    await controller.stop();
+  });
   await createRelease(api, {
     namespace: 'default',
     name: 'app',

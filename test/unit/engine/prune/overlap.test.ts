@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
 import { overlapFor, overlapOf } from '../../../../engine/prune/overlap.ts';
 import { mayMake } from '../../../../engine/prune/passwords.ts';
-import { wishesOf } from '../../../../engine/prune/wishes.ts';
+import { wantedObjectsOf } from '../../../../engine/prune/wantedObjects.ts';
 import { pruneWarnings } from '../../../../engine/status/warnings.ts';
 
 const [EARLIER, REMOVAL] = ['2026-01-01T00:00:00Z', '2026-01-02T00:00:00Z'];
@@ -60,7 +60,7 @@ test.each([
   ['needs the port', { lastAttempted: refused(30_080) }, [], 'needs 30080, which Service db in apps has'],
   ['needs another port', { lastAttempted: refused(30_081) }, [], undefined],
 ])('A Release that %s', (_, status, objects, text) => {
-  const overlap = overlapOf(removed, releaseOf('new', status), wishesOf({ renderRef: '', objects }));
+  const overlap = overlapOf(removed, releaseOf('new', status), wantedObjectsOf({ renderRef: '', objects }));
   expect(overlap?.message).toEqual(
     text && expect.stringMatching(`${text}.*release prune all release/old -n apps$`),
   );

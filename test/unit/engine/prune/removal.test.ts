@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Maker } from '../../../../engine/prune/neighbors.ts';
+import type { ReleaseOrSet } from '../../../../engine/prune/neighbors.ts';
 import { isPruned, type Link, removalsIn } from '../../../../engine/prune/removal.ts';
 
 function linkOf(words: string): Link {
@@ -8,7 +8,7 @@ function linkOf(words: string): Link {
     kind: has('set') ? 'ReleaseSet' : 'Release',
     metadata: { name: 'parent', ...(has('deleted') && { deletionTimestamp: '2027-01-01T00:00:00Z' }) },
     spec: { syncPolicy: { deletionPolicy: has('orphans') ? 'Orphan' : 'Delete' } },
-  } as Maker;
+  } as ReleaseOrSet;
   return { child: parent, parent, hasLeft: has('left') || has('deleted'), isKept: has('kept') };
 }
 

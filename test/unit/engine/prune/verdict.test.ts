@@ -4,7 +4,12 @@ import type { Leaving } from '../../../../api/inventory.ts';
 import { keyString } from '../../../../api/object.ts';
 import { confirmationOf } from '../../../../engine/prune/confirmation.ts';
 import { NO_SURROUNDINGS, type Relative, type User } from '../../../../engine/prune/snapshot.ts';
-import { decideLeaving, isWorthAsking, type Verdict, waitBeside } from '../../../../engine/prune/verdict.ts';
+import {
+  decideLeaving,
+  isWorthAsking,
+  type LeavingVerdict,
+  waitBeside,
+} from '../../../../engine/prune/verdict.ts';
 
 const LIMIT = 600_000;
 const GRACE = 3_600_000;
@@ -25,8 +30,8 @@ const BOTH = setOf('secret', 'claim');
 
 const other = { uid: '1', name: 'the Release db' };
 const RELATIVES = {
-  silent: { ...other, silence: { why: 'it is broken', touched: BOTH } },
-  untouched: { ...other, silence: { why: 'it is broken', touched: setOf() } },
+  silent: { ...other, noAnswer: { why: 'it is broken', touched: BOTH } },
+  untouched: { ...other, noAnswer: { why: 'it is broken', touched: setOf() } },
   renders: { ...other, renders: BOTH },
   applied: { ...other, renders: BOTH, hasApplied: true },
   awaits: { ...other, awaits: new Set(['secret', 'claim']) },
@@ -34,7 +39,7 @@ const RELATIVES = {
   names: { ...other, names: BOTH },
   denied: { ...other, renders: BOTH, names: BOTH, denied: BOTH },
   itself: { ...other, renders: BOTH, isAsker: true },
-  abandoned: { ...other, silence: { why: 'it goes back', touched: BOTH }, isAbandoned: true },
+  abandoned: { ...other, noAnswer: { why: 'it goes back', touched: BOTH }, isAbandoned: true },
   'removed, renders': { ...other, renders: BOTH, isRemoved: true },
   'removed, names': { ...other, names: BOTH, isRemoved: true },
 } satisfies Record<string, Relative>;
@@ -145,7 +150,7 @@ function decide(names: Name[], given: Case) {
   });
 }
 
-const wordOf = (verdict: Verdict) => (verdict.is === 'wait' ? verdict.wait.for : verdict.is);
+const wordOf = (verdict: LeavingVerdict) => (verdict.is === 'wait' ? verdict.wait.for : verdict.is);
 const wordsFor = (names: Name[], given: Case) => [...decide(names, given).verdicts.values()].map(wordOf);
 
 describe.each<[string, [Case, string, string][]]>([

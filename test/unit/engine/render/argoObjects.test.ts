@@ -92,7 +92,7 @@ test.each<[string, string, string[]]>([
     ...{ path: `${index}.yaml`, text },
     ...(name === 'helm.sh/hook' && {
       madeBy: 'helm' as const,
-      occasion: { hooks: 'Install' as const, revision: 1 },
+      helmAction: { hooks: 'Install' as const, revision: 1 },
     }),
   }));
   const compatibility = name.startsWith('argo') ? ['ArgoCD' as const] : [];

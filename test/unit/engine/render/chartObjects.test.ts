@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chartHookOf } from '../../../../engine/hooks/chartHook.ts';
-import type { Occasion } from '../../../../engine/objects/kubeObject.ts';
+import type { HelmAction } from '../../../../engine/objects/kubeObject.ts';
 import { objectsOfPlan, planOf } from '../../../../engine/plan/plan.ts';
 import { splitByTemplate } from '../../../../engine/chart/chart.ts';
 import { builtInScope } from '../../../../engine/objects/builtIn.ts';
@@ -9,8 +9,8 @@ import { CHART, hookObject } from '../../../sources/chart.ts';
 
 const PLAIN = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n';
 
-function planned(documents: string[], occasion: Occasion = { revision: 1, hooks: 'Install' }) {
-  const texts = splitByTemplate([PLAIN, ...documents].join('---\n')).map((text) => ({ ...text, occasion }));
+function planned(documents: string[], helmAction: HelmAction = { revision: 1, hooks: 'Install' }) {
+  const texts = splitByTemplate([PLAIN, ...documents].join('---\n')).map((text) => ({ ...text, helmAction }));
   const plan = planOf(renderTexts(texts, { targetNamespace: 'apps', scopeOf: builtInScope }).objects);
   const hooks = plan.hooks.map(({ phase, object }) => `${phase} ${object.kind} ${object.metadata.name}`);
   return { plan, hooks };
@@ -22,8 +22,11 @@ test.each([
   [{ revision: 2, hooks: 'None' }, ['preDelete']],
   [{ revision: 1 }, ['preSync']],
   [{ revision: 1, deleteHooks: true }, ['preSync', 'preDelete']],
-] as const)('At %o, a hook runs in %s', (occasion, phases) => {
-  const { hooks } = planned([hookObject('Job', 'a', 'pre-upgrade, post-install,pre-delete,test')], occasion);
+] as const)('At %o, a hook runs in %s', (helmAction, phases) => {
+  const { hooks } = planned(
+    [hookObject('Job', 'a', 'pre-upgrade, post-install,pre-delete,test')],
+    helmAction,
+  );
   expect(hooks).toEqual(phases.map((phase) => `${phase} Job a`));
 });
 

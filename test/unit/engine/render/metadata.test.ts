@@ -5,8 +5,8 @@ const object = (metadata: string, kind = 'ConfigMap') =>
   `---\napiVersion: ${kind === 'Job' ? 'batch/v1' : 'v1'}\nkind: ${kind}\nmetadata: {name: a, ${metadata}}\n`;
 
 function render(text: string, options: Partial<RenderOptions> = {}) {
-  const occasion = { revision: 1, hooks: 'Install', format: 5 } as const;
-  return renderTexts([{ path: 'shop/templates/a.yaml', text, madeBy: 'helm', occasion }], {
+  const helmAction = { revision: 1, hooks: 'Install', format: 5 } as const;
+  return renderTexts([{ path: 'shop/templates/a.yaml', text, madeBy: 'helm', helmAction }], {
     ...{ targetNamespace: 'apps', scopeOf: () => 'Namespaced', ...options },
   });
 }

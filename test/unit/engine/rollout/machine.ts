@@ -2,13 +2,13 @@ import type { HealthState } from '../../../../api/healthRules.ts';
 import { asksForTarget, decideRollout } from '../../../../engine/rollout/decide.ts';
 import {
   allHealthy,
-  type RollbackPolicy,
   rollbackTarget,
   type Rollout,
   type RolloutHealth,
   type Situation,
 } from '../../../../engine/rollout/rollout.ts';
 import { healthOf, MINUTE, NOW } from './support.ts';
+import { type RollbackPolicy } from '../../../../engine/objects/policy.ts';
 
 /** The result of one reconcile, for checking the invariants. */
 export interface Step {

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HEALTH_STATES, type HealthState } from '../../../../api/healthRules.ts';
-import type { RollbackPolicy, RolloutHealth } from '../../../../engine/rollout/rollout.ts';
+import type { RolloutHealth } from '../../../../engine/rollout/rollout.ts';
 import { Machine, refOf, type Step } from './machine.ts';
 import { MINUTE } from './support.ts';
+import { type RollbackPolicy } from '../../../../engine/objects/policy.ts';
 
 /** Changes the simulated Release and reconciles it. */
 class Event implements fc.Command<object, Machine> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chartStatusOf } from '../../../../engine/status/chartStatus.ts';
-import { occasionOf, withoutInstallation } from '../../../../engine/status/installation.ts';
+import { helmActionOf, withoutInstallation } from '../../../../engine/status/installation.ts';
 
 const render = (revision: number) => ({ input: `in-${revision}`, revision, renderRef: `ref-${revision}` });
 const record = (revision: number) => ({ renderRef: `ref-${revision}`, revision: '', at: '' });
@@ -56,6 +56,6 @@ test.each([
   ],
 ])('The revision and the hooks of %s', (_, given, helm, revision, hooks) => {
   expect(
-    occasionOf(given, { installation: 'apps/shop', known: undefined, isAbandoned: false }, helm),
+    helmActionOf(given, { installation: 'apps/shop', known: undefined, isAbandoned: false }, helm),
   ).toEqual({ revision, hooks, format: hooks && 5 });
 });

@@ -3,8 +3,8 @@ import { UnknownUser } from '../../../../kube/refusal.ts';
 import { ApiError } from '../../../../kube/transport/errors.ts';
 import { unreadable } from '../../../../source/read/unreadable.ts';
 import { type ReasonDoc, REASONS } from '../../../../api/conditions.ts';
-import { patientOf, remedyFor } from '../../../../engine/summary/remedies.ts';
-import { summaryOf } from '../../../../engine/summary/standing.ts';
+import { remedyFactsOf, remedyFor } from '../../../../engine/summary/remedies.ts';
+import { summaryOf } from '../../../../engine/summary/listedState.ts';
 
 const RELEASE = { namespace: 'apps', name: 'podinfo' };
 const reasons = Object.entries<ReasonDoc>({ ...REASONS.Applied, ...REASONS.Healthy, ...REASONS.Ready });
@@ -26,7 +26,7 @@ describe('remedyFor', () => {
 
 it('A Release on a paused Cluster is not told to resume, which would do nothing', () => {
   const remedy = (spec: object) =>
-    remedyFor('Suspended', patientOf({ metadata: RELEASE, spec } as never)).at(-1);
+    remedyFor('Suspended', remedyFactsOf({ metadata: RELEASE, spec } as never)).at(-1);
   const clusterRef = { name: 'prod' };
   expect(remedy({ clusterRef })).toMatch(/^kubectl -n apps patch clusters\S+ prod .*"paused":false/);
   expect(remedy({ clusterRef, suspend: true })).toBe('kubectl convoy release resume podinfo -n apps');
@@ -51,14 +51,14 @@ it.each([
 it('A pin that cannot be loaded is not blamed on the source', () => {
   const release = { metadata: RELEASE, spec: { pin: { history: 1 } } } as never;
   expect(summaryOf(release, 'RenderFailed')).toBe('The pinned version cannot be loaded.');
-  const remedy = remedyFor('RenderFailed', patientOf(release));
+  const remedy = remedyFor('RenderFailed', remedyFactsOf(release));
   expect(remedy).toContain('kubectl convoy release history podinfo -n apps');
   expect(remedy.join()).not.toContain('Fix the source');
 });
 
 it('A Release whose Cluster is unavailable is led to that Cluster', () => {
   const release = { metadata: RELEASE, spec: { clusterRef: { name: 'prod' } } } as never;
-  expect(remedyFor('ClusterUnavailable', patientOf(release))).toContain(
+  expect(remedyFor('ClusterUnavailable', remedyFactsOf(release))).toContain(
     'kubectl convoy cluster status prod -n apps',
   );
 });
@@ -74,7 +74,7 @@ describe('After a failure in manual mode', () => {
   const remedy = (reason: string, spec: object = {}, attempt: object = {}) =>
     remedyFor(
       reason,
-      patientOf({
+      remedyFactsOf({
         metadata: RELEASE,
         spec: { syncPolicy: { mode: 'Manual' }, ...spec },
         status: { attempt },
@@ -114,7 +114,7 @@ it.each([
     spec: { clusterRef: { name: 'prod' } },
     status: { lastAttempted: { failure } },
   };
-  const remedy = remedyFor('SourceFailed', patientOf(release as never));
+  const remedy = remedyFor('SourceFailed', remedyFactsOf(release as never));
   expect(remedy).toContain('kubectl convoy install --grant edit --team apps');
   expect(remedy.join('\n')).not.toContain('Fix the source');
 });

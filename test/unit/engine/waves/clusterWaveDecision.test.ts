@@ -4,9 +4,9 @@ import { ORDER_MAX, ORDER_MIN, SYNC_STRATEGIES } from '../../../../api/annotatio
 import {
   type ClusterWavePlace,
   judgeClusterWave,
-  type WaveStanding,
+  type ClusterWaveStatus,
 } from '../../../../engine/waves/clusterWave.ts';
-import { standing } from './clusterWaveSupport.ts';
+import { waveStatus } from './clusterWaveSupport.ts';
 
 const APPLIED: ClusterWavePlace = { wave: 2, strategy: 'waitForApplied' };
 const HEALTHY: ClusterWavePlace = { wave: 2, strategy: 'waitForHealthy' };
@@ -15,7 +15,7 @@ const NOT_HEALTHY = { isHealthy: false };
 const NOT_APPLIED = { isApplied: false };
 
 /** Returns the names of the Releases that block the wave. */
-function awaited(place: ClusterWavePlace, others: WaveStanding[]): string[] {
+function awaited(place: ClusterWavePlace, others: ClusterWaveStatus[]): string[] {
   const verdict = judgeClusterWave(place, others, 0);
   return verdict.gate === 'open' ? [] : verdict.failing.map(({ name }) => name);
 }
@@ -65,19 +65,19 @@ describe('A Release waits for', () => {
       ],
       ['1'],
     ],
-  ] as [string, ClusterWavePlace, [number, Partial<WaveStanding>][], string[]][])(
+  ] as [string, ClusterWavePlace, [number, Partial<ClusterWaveStatus>][], string[]][])(
     '%s',
     (_, place, others, names) => {
-      const standings = others.map(([wave, changes]) => standing(String(wave), { wave, ...changes }));
-      expect(awaited(place, standings)).toEqual(names);
+      const waveStatuses = others.map(([wave, changes]) => waveStatus(String(wave), { wave, ...changes }));
+      expect(awaited(place, waveStatuses)).toEqual(names);
     },
   );
 });
 
 describe('The timeout of a cluster wave', () => {
-  const slow = standing('slow', { ...NOT_HEALTHY, changedAt: 5000 });
-  const old = standing('old', { ...NOT_HEALTHY, changedAt: 100 });
-  const fine = standing('fine', { changedAt: 9000 });
+  const slow = waveStatus('slow', { ...NOT_HEALTHY, changedAt: 5000 });
+  const old = waveStatus('old', { ...NOT_HEALTHY, changedAt: 100 });
+  const fine = waveStatus('fine', { changedAt: 9000 });
 
   test.each([
     ['before the timeout', 5999, 'hold'],
@@ -104,7 +104,7 @@ describe('The timeout of a cluster wave', () => {
   });
 
   test('does not matter once all Releases are ready', () => {
-    expect(judgeClusterWave(TIMED, [standing('old', { changedAt: 100 }), fine], 1e9)).toEqual({
+    expect(judgeClusterWave(TIMED, [waveStatus('old', { changedAt: 100 }), fine], 1e9)).toEqual({
       gate: 'open',
     });
   });
@@ -124,7 +124,9 @@ describe('For any set of Releases,', () => {
   });
   const releases = fc
     .array(release, { maxLength: 12 })
-    .map((all) => all.map((one, i) => ({ ...one, ...standing(`r${i}`, { ...one, wave: one.place.wave }) })));
+    .map((all) =>
+      all.map((one, i) => ({ ...one, ...waveStatus(`r${i}`, { ...one, wave: one.place.wave }) })),
+    );
   const now = fc.nat(2e6);
 
   test('at least one can be applied, so there are no deadlocks', () => {
@@ -168,8 +170,8 @@ describe('For any set of Releases,', () => {
         fc.pre(of.wave > ORDER_MIN);
         const before = judgeClusterWave(of, all, at);
         const lower = { wave: of.wave - 1 };
-        expect(judgeClusterWave(of, [...all, standing('more', lower)], at)).toEqual(before);
-        const bad = standing('more', { ...lower, isApplied: false, isHealthy: false });
+        expect(judgeClusterWave(of, [...all, waveStatus('more', lower)], at)).toEqual(before);
+        const bad = waveStatus('more', { ...lower, isApplied: false, isHealthy: false });
         expect(judgeClusterWave(of, [...all, bad], at).gate).not.toBe('open');
       }),
     );

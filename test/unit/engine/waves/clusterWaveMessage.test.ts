@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { clusterWaveMessage } from '../../../../engine/waves/clusterWave.ts';
-import { standing } from './clusterWaveSupport.ts';
+import { waveStatus } from './clusterWaveSupport.ts';
 
 const START = Date.parse('2026-05-01T10:00:00.400Z');
 const APPLIED = { wave: 2, strategy: 'waitForApplied' } as const;
 const TIMED = { wave: 2, strategy: 'waitForHealthyWithTimeout', limitMs: 300_000 } as const;
-const DATABASE = standing('database', { why: 'Progressing' });
-const CACHE = standing('cache', { wave: 1, why: 'no status' });
+const DATABASE = waveStatus('database', { why: 'Progressing' });
+const CACHE = waveStatus('cache', { wave: 1, why: 'no status' });
 
 describe('The message about a waiting Release', () => {
   test('lists the Releases that it waits for, with their wave and reason', () => {
@@ -38,7 +38,7 @@ describe('The message about a waiting Release', () => {
     [6, 'r4 (wave 0, no status), and 1 more; without limit'],
     [300, 'r4 (wave 0, no status), and 295 more; without limit'],
   ])('lists at most five of %d Releases', (number, end) => {
-    const failing = Array.from({ length: number }, (_, i) => standing(`r${i}`, { why: 'no status' }));
+    const failing = Array.from({ length: number }, (_, i) => waveStatus(`r${i}`, { why: 'no status' }));
     const message = clusterWaveMessage({ gate: 'hold', failing, since: START }, APPLIED);
     expect(message.endsWith(end)).toBe(true);
     expect(message.match(/r\d/g)).toHaveLength(5);

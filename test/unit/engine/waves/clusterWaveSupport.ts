@@ -1,6 +1,6 @@
 import type { ConditionType } from '../../../../api/conditions.ts';
 import type { Condition, Release } from '../../../../api/release.ts';
-import type { WaveStanding } from '../../../../engine/waves/clusterWave.ts';
+import type { ClusterWaveStatus } from '../../../../engine/waves/clusterWave.ts';
 
 type WaveStrategy = NonNullable<NonNullable<Release['spec']['syncPolicy']>['waveStrategy']>;
 
@@ -47,6 +47,6 @@ export function conditionOf(text: string, observedGeneration = 2, lastTransition
 }
 
 /** Returns the state of a Release that is applied and healthy, unless it is changed by the arguments. */
-export function standing(name: string, changes: Partial<WaveStanding> = {}): WaveStanding {
+export function waveStatus(name: string, changes: Partial<ClusterWaveStatus> = {}): ClusterWaveStatus {
   return { name, wave: 0, isApplied: true, isHealthy: true, changedAt: 0, why: '', ...changes };
 }

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { ApiError, ConnectionError, isRetryable, ProtocolError } from '../../../../kube/transport/errors.ts';
-import { SilenceError } from '../../../../kube/transport/watchdog.ts';
+import { IdleTimeoutError } from '../../../../kube/transport/watchdog.ts';
 import { HttpServer, sendJson, status } from '../httpServer.ts';
 import { errorOf, transportTo } from './transportFixture.ts';
 
@@ -213,7 +213,7 @@ describe('a transport with a broken connection', () => {
     await transport.stream({ ...GET, signal: silent.signal });
     await transport.request(GET);
     expect(server.opened).toBe(2);
-    silent.abort(new SilenceError('watch: no data for 28 s'));
+    silent.abort(new IdleTimeoutError('watch: no data for 28 s'));
     await transport.request(GET);
     expect(server.opened).toBe(3);
   });

@@ -149,7 +149,7 @@ describe('a half-open connection', () => {
   });
 
   it('that never responds is given up, even if the request ignores its signal', async () => {
-    const { server, clock, told, start, stop } = bench({ silenceMs: 10_000 });
+    const { server, clock, told, start, stop } = bench({ idleMs: 10_000 });
     server.create('a');
     server.listFaults.push('hang');
     server.watchFaults.push('hang');
@@ -399,7 +399,7 @@ describe('a server', () => {
   });
 
   it('that had no failure for two minutes is contacted with the shortest back-off', async () => {
-    const { server, clock, start, stop } = bench({ silenceMs: 150_000 });
+    const { server, clock, start, stop } = bench({ idleMs: 150_000 });
     server.listFaults.push(...Array.from({ length: 6 }, () => refusal(500)));
     await start();
     await clock.advance(60_000);

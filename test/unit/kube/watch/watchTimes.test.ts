@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SILENCE_MS, silenceMs, watchSeconds } from '../../../../kube/watch/watchTimes.ts';
+import { IDLE_MS, idleMs, watchSeconds } from '../../../../kube/watch/watchTimes.ts';
 
 const EARLIEST = (): number => 0;
 const LATEST = (): number => 1 - Number.EPSILON;
@@ -26,9 +26,9 @@ describe('a watch', () => {
   it('has time to end before it counts as silent', () => {
     for (const crowd of [1, 1_000]) {
       const seconds = watchSeconds(LATEST, crowd);
-      expect(silenceMs(seconds)).toBeGreaterThan(seconds * 1_000);
+      expect(idleMs(seconds)).toBeGreaterThan(seconds * 1_000);
     }
-    expect(silenceMs(watchSeconds(LATEST))).toBeLessThanOrEqual(SILENCE_MS);
-    expect(SILENCE_MS).toBeLessThan(35_000);
+    expect(idleMs(watchSeconds(LATEST))).toBeLessThanOrEqual(IDLE_MS);
+    expect(IDLE_MS).toBeLessThan(35_000);
   });
 });

@@ -124,7 +124,7 @@ describe('waveStates', () => {
   it('shows no gates if health is not assessed', () => {
     const of = release({ lastAttempted: ATTEMPT, waves: [applied(0), applied(1)] });
     const waves = waveStates(of, [entry(), entry({ wave: 1, ...unlimited })], NOW);
-    expect(waves.map(({ standing, gate, healthy: number }) => [standing.phase, gate, number])).toEqual([
+    expect(waves.map(({ progress, gate, healthy: number }) => [progress.phase, gate, number])).toEqual([
       ['done', undefined, undefined],
       ['done', undefined, undefined],
     ]);
@@ -147,8 +147,8 @@ describe('waveStates', () => {
       ],
     });
     expect(waveStates(of, [], NOW)).toMatchObject([
-      { number: 0, objects: 4, applied: 4, healthy: 4, after: undefined, standing: { phase: 'done' } },
-      { number: 5, objects: 1, healthy: undefined, after: 0, standing: { phase: 'applied' } },
+      { number: 0, objects: 4, applied: 4, healthy: 4, after: undefined, progress: { phase: 'done' } },
+      { number: 5, objects: 1, healthy: undefined, after: 0, progress: { phase: 'applied' } },
     ]);
   });
 

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { passedFor } from '../../../../engine/status/chartStatus.ts';
 import { buildChart } from '../../../../source/chart/build.ts';
-import { formerDigests } from '../../../../source/chart/input.ts';
 import { chartSteps } from '../../../../source/chart/steps.ts';
 import { ensurePrograms } from '../../../../tools/programs/go.ts';
+import { formerDigests } from '../../../../source/chart/legacy/formerDigests.ts';
 
 const FILES = {
   'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',

@@ -49,6 +49,6 @@ test.each<[string, Texts]>([
 test('What was rendered in an earlier format keeps its objects, so that an upgrade runs no hook', async () => {
   const texts = await output({ 'crds/all.yaml': copied('other/templates/crds.yaml') });
   expect(
-    protectedIn(texts.map((text) => ({ ...text, occasion: { revision: 1, hooks: 'Install' } }))),
+    protectedIn(texts.map((text) => ({ ...text, helmAction: { revision: 1, hooks: 'Install' } }))),
   ).toEqual(['a']);
 });

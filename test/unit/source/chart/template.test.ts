@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { answerOf } from '../../../../engine/chart/lookups.ts';
 import { chartIn } from '../../../../source/chart/files.ts';
-import { formerDigests, inputDigest } from '../../../../source/chart/input.ts';
+import { inputDigest } from '../../../../source/chart/input.ts';
 import { isRepeatable, ownTypes, template } from '../../../../source/chart/template.ts';
 import type { ChartInput } from '../../../../source/programs/helm.ts';
 import { filesOf } from '../../../../source/read/unpack.ts';
@@ -11,6 +11,7 @@ import { ensurePrograms } from '../../../../tools/programs/go.ts';
 import { CHART } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 import { withBudget } from '../../../../source/programs/budget.ts';
+import { formerDigests } from '../../../../source/chart/legacy/formerDigests.ts';
 
 let program = '';
 beforeAll(async () => {

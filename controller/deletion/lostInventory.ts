@@ -1,0 +1,57 @@
+import { RELEASE_LABEL } from '../../api/annotations.ts';
+import type { Release } from '../../api/release.ts';
+import { RenderUnreadable } from '../../api/storedRender.ts';
+import { entryKey, Inventory } from '../../apply/stored/inventory.ts';
+import { conditionOf } from '../../engine/status/conditions.ts';
+import { report } from '../run/report.ts';
+import type { Services } from '../run/services.ts';
+import type { InventoryStore } from '../store/inventory.ts';
+import { listBeforeApply } from '../release/rendering/listing.ts';
+import { planRender } from '../release/rendering/render.ts';
+
+/**
+ * If a user has deleted a part of the inventory of a suspended Release, nothing has restored it. Before the deletion relies on the
+ * inventory, this lists the objects of the last renders again, as the store has them. They have no UID, so that only objects are deleted
+ * whose labels and field managers prove that the Release has applied them.
+ */
+export async function restoreInventory(
+  services: Services,
+  release: Release,
+  { store, inventory }: { store: InventoryStore; inventory: Inventory },
+): Promise<void> {
+  const { status = {} } = release;
+  // Once the deletion is under way, parts are missing because it has deleted them.
+  const isUnderWay = conditionOf(status.conditions, 'Applied')?.reason === 'Deleting';
+  if (isUnderWay || !store.isIncomplete) return;
+  const renders = new Set([status.lastAttempted?.renderRef, status.lastSuccessful?.renderRef]);
+  const unreadable: RenderUnreadable[] = [];
+  for (const renderRef of renders) {
+    if (renderRef === undefined) continue;
+    try {
+      for (const entry of (await entriesOf(services, release, renderRef)).entries())
+        if (inventory.get(entryKey(entry)) === undefined) inventory.set(entry);
+    } catch (error) {
+      if (!(error instanceof RenderUnreadable)) throw error;
+      unreadable.push(error);
+    }
+  }
+  // A render that was rejected before it was applied is in no store.
+  const [error] = unreadable;
+  if (error !== undefined && inventory.size === 0) warnOfLostInventory(services, release, error);
+}
+
+async function entriesOf(services: Services, release: Release, renderRef: string): Promise<Inventory> {
+  const rendered = await services.renders.load(services.target, release, renderRef);
+  const listed = new Inventory();
+  // It is unknown whether the Release has created a Namespace, so Namespaces stay.
+  listBeforeApply(listed, planRender(rendered, release), renderRef, () => true);
+  return listed;
+}
+
+function warnOfLostInventory(services: Services, release: Release, error: RenderUnreadable): void {
+  const message =
+    `a part of the inventory was deleted, and its entries cannot be restored: ${error.message} – ` +
+    `objects that are left behind have the label ${RELEASE_LABEL}=${release.metadata.name}: delete them manually`;
+  const event = { type: 'Warning', reason: 'LeftBehind', action: 'Delete', message } as const;
+  report(services, release, event, { err: error });
+}

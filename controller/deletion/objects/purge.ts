@@ -1,0 +1,62 @@
+import { describe } from '../../../api/object.ts';
+import {
+  objectsOfPlan,
+  objectsOfWave,
+  type PlannedObject,
+  type PlannedWave,
+} from '../../../engine/plan/plan.ts';
+import type { HealthOf } from '../../../engine/status/renderHealth.ts';
+import { nameUnhealthy } from '../../../engine/waves/gate.ts';
+import { Halt } from '../../base/halt.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { deleteObjects } from './deleteObjects.ts';
+
+/** In milliseconds. Enough for a Job and its pods, which are deleted in the background. */
+const WAIT_MS = 10_000;
+
+/**
+ * Deletes the objects whose purge-order is reached at the end of a wave (docs/reference/waves.md, "Purge order"). The inventory is written first, so
+ * that a Job does not run twice if the controller is killed.
+ * @param next the next wave; undefined after the last one
+ * @param healthOf undefined without health assessment, and then purges do not wait
+ * @throws Halt `WaitingForStage` until their waves are healthy, and if an object cannot be deleted
+ */
+export async function purge(
+  run: ReleaseRun,
+  current: CurrentRender,
+  next: PlannedWave | undefined,
+  healthOf: HealthOf | undefined,
+): Promise<void> {
+  const { inventory, store } = current;
+  const due = duePurges(current, next?.number ?? Infinity);
+  if (due.length === 0) return;
+  if (healthOf !== undefined) requireHealth(current, due, healthOf);
+  for (const { key } of due) inventory.purging(key);
+  await store.write(inventory, run.services.now().getTime());
+  const entries = due.flatMap(({ key }) => inventory.get(key) ?? []);
+  const obstacle = await deleteObjects(run, { cause: 'Purge', inventory, entries, waitMs: WAIT_MS });
+  if (obstacle === undefined) return;
+  throw new Halt(`to be purged: ${obstacle.message}`, { reason: 'WaitingForStage', resume: obstacle.resume });
+}
+
+/** A purge-order without a wave of that number is reached at the end of the wave before it. */
+function duePurges({ plan, inventory }: CurrentRender, before: number): PlannedObject[] {
+  return objectsOfPlan(plan).filter(
+    ({ key, purgeOrder }) => purgeOrder !== undefined && purgeOrder < before && !inventory.isPurged(key),
+  );
+}
+
+function requireHealth({ plan }: CurrentRender, due: readonly PlannedObject[], healthOf: HealthOf): void {
+  const waves = new Set(due.map(({ wave }) => wave));
+  const unhealthy = plan.waves
+    .filter(({ number }) => waves.has(number))
+    .flatMap(objectsOfWave)
+    .map(({ key }) => ({ key, health: healthOf(key) }))
+    .filter(({ health }) => health?.state !== 'Healthy');
+  if (unhealthy.length === 0) return;
+  const what = due.map(({ key }) => describe(key)).join(', ');
+  throw new Halt(`${what}: purged when its wave is healthy: ${nameUnhealthy(unhealthy)}`, {
+    reason: 'WaitingForStage',
+    resume: 'event',
+  });
+}

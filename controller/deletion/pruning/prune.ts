@@ -1,0 +1,126 @@
+import type { InventoryEntry } from '../../../api/inventory.ts';
+import { describe, keyString } from '../../../api/object.ts';
+import { firstLines } from '../../../api/text.ts';
+import { partition } from '../../../apply/cluster/cluster.ts';
+import { entryKey, redundantEntries } from '../../../apply/stored/inventory.ts';
+import { namespacesInUse } from '../../../engine/plan/deletion.ts';
+import { keysOfHooks, objectsOfPlan } from '../../../engine/plan/plan.ts';
+import { Halt } from '../../base/halt.ts';
+import { report } from '../../run/report.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { deleteObjects } from '../objects/deleteObjects.ts';
+import { deciderFor, markLeaving } from '../asking/verdicts.ts';
+import type { Obstacle } from '../objects/deleteRequests.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
+
+/** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
+const WAIT_MS = 10_000;
+
+/**
+ * Deletes the objects that the inventory lists and the render no longer has, after all waves are applied (docs/reference/deletion.md, "Prune and
+ * deletion"). With `prune.orphaned: false`, they stay on the cluster and leave the inventory.
+ * @param needed objects that are kept for now
+ * @returns Halt `PruneFailed` if an object cannot be deleted; it stays in the inventory
+ */
+export async function prune(
+  run: ReleaseRun,
+  current: CurrentRender,
+  needed: ReadonlySet<InventoryEntry>,
+): Promise<Halt | undefined> {
+  const { inventory, plan, purpose } = current;
+  for (const key of keysOfHooks(plan)) inventory.drop(key);
+  // A rollback leaves out what is handed over, for as long as the inventory says so.
+  const [givenUp, redundant] = partition(
+    redundantOf(current),
+    ({ handedOver }) => purpose === 'Rollback' && handedOver === true,
+  );
+  for (const entry of givenUp) inventory.givenUp(entry);
+  const later = new Set([...needed].map(keyString));
+  const entries = redundant.filter((entry) => !later.has(keyString(entry)));
+  if (entries.length === 0) return undefined;
+  if (!policyOf(run.release).prunes) {
+    for (const entry of entries) inventory.drop(entryKey(entry));
+    const names = firstLines(entries.map(entryKey).map(describe), 10).join(', ');
+    const message = `no longer in the source, but left: ${names} – delete what is not needed; with spec.syncPolicy.prune.orphaned: true, Convoy does that from then on`;
+    report(run.services, run.release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
+    return undefined;
+  }
+  const obstacle = await pruneEntries(run, current, entries, { later });
+  if (obstacle === undefined || obstacle.isWaiting === true) return undefined;
+  return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });
+}
+
+/** Deletes those of the objects that may go now, and records in the inventory what the others wait for. */
+export async function pruneEntries(
+  run: ReleaseRun,
+  current: CurrentRender,
+  given: readonly InventoryEntry[],
+  { later = new Set(), isUrgent = false }: { later?: ReadonlySet<string>; isUrgent?: boolean },
+): Promise<Obstacle | undefined> {
+  const { inventory, plan, purpose } = current;
+  const objects = objectsOfPlan(plan);
+  if (given.length > 0) await run.services.others.listed(run.signal);
+  const wanted = run.services.heirs.waitingFor(run.release);
+  const inUse = namespacesInUse(
+    given,
+    objects.map(({ key }) => key),
+  );
+  // Such a Namespace stays listed, and would cost a question in each reconcile.
+  const due = given.filter(
+    (entry) =>
+      !inUse.includes(entry) ||
+      entry.leaving?.wait !== undefined ||
+      wanted.some(({ awaits }) => awaits.has(entry.uid ?? '')),
+  );
+  if (due.length === 0) return undefined;
+  const removed = {
+    inventory,
+    entries: markLeaving(run, inventory, due, current),
+    manifests: objects.map(({ object }) => object),
+    later,
+    goingBack: purpose === 'Sync' ? undefined : purpose,
+  };
+  const decide = await deciderFor(run, removed, { current, isUrgent });
+  return await deleteObjects(run, { ...removed, cause: 'Prune', decide, waitMs: WAIT_MS });
+}
+
+/** In manual mode, a sync request has allowed the prune of what waits, so that goes on without another one. */
+export async function pruneWaiting(run: ReleaseRun, current: CurrentRender): Promise<Halt | undefined> {
+  if (current.inventory.waiting().length === 0) return undefined;
+  return await prune(
+    run,
+    current,
+    new Set(redundantOf(current).filter(({ leaving }) => leaving?.wait === undefined)),
+  );
+}
+
+/** Records which change has removed objects. Their prune may only come after the next one. */
+export function markRedundant(
+  run: ReleaseRun,
+  current: CurrentRender,
+  isDue: (entry: InventoryEntry) => boolean = () => true,
+): void {
+  if (policyOf(run.release).prunes && run.stored.release.status?.attempt !== undefined)
+    markLeaving(run, current.inventory, redundantOf(current).filter(isDue), current);
+}
+
+function redundantOf({ inventory, plan, spared }: CurrentRender): InventoryEntry[] {
+  return redundantEntries(inventory, plan).filter(
+    ({ renderRef, ahead }) => spared === undefined || (renderRef !== spared && ahead !== true),
+  );
+}
+
+export function unpruned({ release }: ReleaseRun, { inventory, plan }: CurrentRender): InventoryEntry[] {
+  const entries = policyOf(release).prunes ? redundantEntries(inventory, plan) : [];
+  const inUse = namespacesInUse(
+    entries,
+    objectsOfPlan(plan).map(({ key }) => key),
+  );
+  return entries.filter(
+    (entry) =>
+      entry.uid !== undefined &&
+      entry.purged !== true &&
+      (entry.handedOver ?? entry.leaving?.wait) === undefined &&
+      !inUse.includes(entry),
+  );
+}

@@ -1,0 +1,29 @@
+import type { Halt } from '../../base/halt.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import type { Findings } from './found.ts';
+
+/** What the status says about the source and its render. */
+export type RenderFindings = Findings<
+  | 'revision'
+  | 'signer'
+  | 'bases'
+  | 'chart'
+  | 'inputs'
+  | 'leftOut'
+  | 'pin'
+  | 'render'
+  | 'isLight'
+  | 'hasPods'
+  | 'removedBy'
+>;
+
+export interface Rendered {
+  run: ReleaseRun;
+  found: RenderFindings;
+  /** Absent if `found.stop` says why there is no render. */
+  current?: CurrentRender;
+  /** The source cannot be fetched now, which does not keep its last revision from being applied. */
+  outage?: Halt | undefined;
+  /** That is because `verify` has refused a newer revision. The render is then one that had begun before. */
+  isSuperseded?: boolean;
+}

@@ -1,0 +1,67 @@
+// The one reader of `spec.syncPolicy` and `spec.failurePolicy`. The linter forbids others in the engine and the controller.
+import { parseDuration } from '../../api/duration.ts';
+import { DEFAULTS } from '../../api/limits.ts';
+import type { FailurePolicy, ReleaseSpec, SyncPolicy } from '../../api/release.ts';
+
+export type RollbackPolicy = NonNullable<FailurePolicy['rollback']>;
+type Prune = NonNullable<SyncPolicy['prune']>;
+
+/** The settings of a Release, with their defaults. */
+export interface Policy {
+  mode: NonNullable<SyncPolicy['mode']>;
+  isManual: boolean;
+  /** Undefined if it is not set, since the plan has a default of its own. */
+  defaultStrategy: SyncPolicy['defaultStrategy'];
+  waveStrategy: NonNullable<SyncPolicy['waveStrategy']>;
+  dependsOn: NonNullable<SyncPolicy['dependsOn']>;
+  ignoreFields: NonNullable<SyncPolicy['ignoreFields']>;
+  /** It deletes what has left its source. */
+  prunes: boolean;
+  prunesWhenHealthy: boolean;
+  /** The kinds whose prune needs a confirmation. */
+  confirm: NonNullable<Prune['confirm']>;
+  /** Undefined if it is not set: the Release may then inherit one. */
+  graceMs: number | undefined;
+  /** Its objects stay if it is deleted. */
+  keepsObjects: boolean;
+  /** Undefined without a failure policy: rollouts are then not tracked. */
+  rollback: RollbackPolicy | undefined;
+  rollsBack: boolean;
+  rollsBackStranded: boolean;
+  postSync: FailurePolicy['postSync'];
+  deadlineMs: number | undefined;
+}
+
+export function policyOf({ spec }: { spec: Partial<ReleaseSpec> }): Policy {
+  const { failurePolicy: failure, healthAssessment } = spec;
+  // A Release in somebody's source is not validated yet, and may have null.
+  const sync = spec.syncPolicy ?? {};
+  const [mode, prune] = [sync.mode ?? DEFAULTS.syncMode, sync.prune ?? {}];
+  const rollback = failure && (failure.rollback ?? DEFAULTS.rollback);
+  return {
+    mode,
+    isManual: mode === 'Manual',
+    defaultStrategy: sync.defaultStrategy,
+    waveStrategy: sync.waveStrategy ?? {},
+    dependsOn: sync.dependsOn ?? [],
+    ignoreFields: sync.ignoreFields ?? [],
+    prunes: prune.orphaned ?? DEFAULTS.pruneOrphaned,
+    prunesWhenHealthy: prune.after === 'Healthy',
+    confirm: prune.confirm ?? [],
+    graceMs: msOf(prune.grace),
+    keepsObjects: (sync.deletionPolicy ?? DEFAULTS.deletionPolicy) === 'Orphan',
+    rollback,
+    rollsBack: rollsBack(rollback),
+    rollsBackStranded: failure?.stranded === 'RollBack',
+    postSync: failure?.postSync,
+    deadlineMs: msOf(healthAssessment?.deadline),
+  };
+}
+
+export function rollsBack(rollback: RollbackPolicy | undefined): boolean {
+  return rollback === 'OnReleaseFailure' || rollback === 'OnWaveFailure';
+}
+
+function msOf(duration: string | undefined): number | undefined {
+  return typeof duration === 'string' ? parseDuration(duration) : undefined;
+}

@@ -1,0 +1,22 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import type { KubeObject } from '../../../api/object.ts';
+import { storedFormatOf } from '../../../engine/installation/storedFormat.ts';
+import { ROOT } from '../../support/pages.ts';
+
+const RELEASED = [1, 2, 3, 4, 5, 6];
+const current = parse(readFileSync(`${ROOT}/manifests/crds/releases.yaml`, 'utf8')) as KubeObject;
+
+test.each(RELEASED)('The CRD of format %i is known by its fields', (format) => {
+  const text = readFileSync(`${ROOT}/test/compatibility/format-${format}/crds.txt`, 'utf8');
+  const names = Array.from(text.matchAll(/^Release\/v1alpha1\.status\.(\w+)/gm), ([, name = '']) => name);
+  const status = { properties: Object.fromEntries(names.map((name) => [name, {}])) };
+  const spec = { versions: [{ schema: { openAPIV3Schema: { properties: { status } } } }] };
+  expect(storedFormatOf([{ ...current, spec }])).toBe(format);
+});
+
+test('The CRD of this version has the format after the last released one', () => {
+  expect(existsSync(`${ROOT}/test/compatibility/format-${RELEASED.length + 1}`)).toBe(false);
+  expect([storedFormatOf([current]), storedFormatOf([])]).toEqual([RELEASED.length + 1, undefined]);
+});
