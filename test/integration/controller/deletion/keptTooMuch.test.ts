@@ -93,7 +93,7 @@ test('A Namespace that is left is named until it is gone', LONG_ONLY, async () =
   ]);
   await change('app', []);
   await releases.event('Warning', 'LeftBehind', `kubectl delete namespace ${name}`);
-  await expect.poll(() => why('app')).toMatch(`ConfigMap kept in ${name} in it says`);
+  await expect.poll(() => why('app')).toMatch(`ConfigMap kept in ${name} is left in it`);
   await releases.cluster.api.must('DELETE', `/api/v1/namespaces/${name}`);
   expect(await why('app')).not.toContain('warnings');
 });

@@ -376,3 +376,10 @@ test.each([
 ])('Whether the %s %s waits with a claim is %s', (kind, name, waits) => {
   expect(waitBeside(keyOf(kind, name), [keyOf('PersistentVolumeClaim')]) !== undefined).toBe(waits);
 });
+
+test('The reason of a wait for a live workload is the same whether or not the relatives were asked', () => {
+  const names: Name[] = ['claim', 'workload'];
+  const given: Case = { users: ['own'], storage: ['workload'] };
+  const ofClaim = (more: Case) => decide(names, { ...given, ...more }).verdicts.get(keyString(KEYS.claim));
+  expect(ofClaim({ relatives: ['names'] })).toEqual(ofClaim({ is: ['unasked'] }));
+});
