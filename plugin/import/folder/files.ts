@@ -24,8 +24,18 @@ export type FileState =
   | 'GoneAndEdited';
 
 const digestOf = (text: string): string => hash('sha256', text).slice(0, 12);
-/** Git may change the ends of lines. */
-const bodyOf = (text: string): string => text.replace(MARK, '').replaceAll('\r\n', '\n');
+
+/** The text below the mark, as it is and with a separator before it (see markedText). Git may change the ends of lines. */
+function bodiesOf(text: string): string[] {
+  const body = text.replace(MARK, '').replaceAll('\r\n', '\n');
+  return [body, `---\n${body}`];
+}
+
+/** The image automation of Flux drops a comment that stands before a separator. So a file that it rewrites has none. */
+export function markedText(wanted: WantedFile): string {
+  const isRewritten = wanted.text.includes('"$imagepolicy"');
+  return `${markOf(wanted)}\n${isRewritten ? wanted.text.replace(/^---\n/, '') : wanted.text}`;
+}
 
 export function markOf({ object, text }: WantedFile): string {
   return `# Written by import: input=${digestOf(canonicalJson(object))} file=${digestOf(text)}`;
@@ -40,10 +50,10 @@ export function stateOf(wanted: WantedFile | undefined, found: string | undefine
   if (found === undefined) return 'New';
   const [, input, file] = MARK.exec(found) ?? [];
   if (input === undefined) return 'Unmarked';
-  const isEdited = digestOf(bodyOf(found)) !== file;
+  const isEdited = !bodiesOf(found).some((body) => digestOf(body) === file);
   if (wanted === undefined) return isEdited ? 'GoneAndEdited' : 'Gone';
   // Also if a bot has made the same change in the file and in its input.
-  if (bodyOf(found) === wanted.text) return 'Same';
+  if (bodiesOf(found).includes(wanted.text)) return 'Same';
   if (!isEdited) return 'Outdated';
   return input === digestOf(canonicalJson(wanted.object)) ? 'Edited' : 'Behind';
 }

@@ -13,7 +13,7 @@ import { Checkouts } from '../checkouts.ts';
 import type { Written } from '../handover.ts';
 import { foldersAbove } from '../input.ts';
 import { textOf } from '../output.ts';
-import { type FileState, isMarked, markOf, pathsOf, stateOf, type WantedFile } from './files.ts';
+import { type FileState, isMarked, markedText, markOf, pathsOf, stateOf, type WantedFile } from './files.ts';
 import { below, type Folder, folderAt, readersAmong, real, refuseRead } from './place.ts';
 import { rootOf } from './root.ts';
 
@@ -149,7 +149,7 @@ function carryOut({ at }: Folder, { path, state, wanted }: Compared): void {
   const mark = markOf(wanted);
   if (state === 'Same' && readFileSync(file, 'utf8').includes(mark)) return;
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `${mark}\n${wanted.text}`);
+  writeFileSync(file, markedText(wanted));
 }
 
 const OUT_OF_DATE: ReadonlySet<FileState> = new Set(['New', 'Outdated', 'Behind', 'Gone', 'GoneAndEdited']);

@@ -20,6 +20,13 @@ async function folderOf(files: Record<string, string>) {
   return { ...result, web: readFileSync(join(result.root, 'convoy/flux-system/web.yaml'), 'utf8') };
 }
 
+test('A file with a marker has no separator, before which Flux would drop its first line, and counts as unedited', async () => {
+  const { web, root } = await folderOf({ 'apps/web.yaml': marked() });
+  expect(web).not.toContain('---');
+  const again = await convoy('import', '-f', join(root, 'cluster'), '--write', join(root, 'convoy'));
+  expect(again.stderr).not.toMatch(/(?:kept|updated) \S+web.yaml/);
+});
+
 test('A marker stays beside its value, and the handover moves the automation and keeps its controllers', async () => {
   const { web, stdout } = await folderOf({ 'apps/web.yaml': marked() });
   expect(web).toContain(`tag: 1.0.0 ${MARKER}`);
