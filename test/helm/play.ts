@@ -107,8 +107,7 @@ class Side {
   }
 
   async #act(tool: Tool, step: Step, index: number): Promise<string> {
-    // Without a record that they have passed, the hooks run as for an upgrade.
-    if (step.is === 'restore without inventory' && tool === this.#helm)
+    if ('isLoss' in step && 'input' in step && tool === this.#helm)
       return await tool.apply(step.input, 'ok', index);
     if ('isLoss' in step) {
       this.#helm.skip(index);

@@ -30,7 +30,8 @@ export type Step =
   /** Nothing that Helm would see has changed, so nobody runs it. */
   | { is: 'edit of an ignored file' | 'takeover as it is' | 'revert of what was refused'; input: Input }
   /** Only Convoy loses something. */
-  | { is: Exclude<Loss, 'restore without inventory'>; isLoss: true }
+  | { is: Loss; isLoss: true }
+  /** Without a record that its upgrade hooks have passed, they run. So helm upgrades. */
   | { is: 'restore without inventory'; isLoss: true; input: Input }
   | { is: 'pin'; to: number }
   | { is: 'rotation by hand'; password: string }
@@ -128,9 +129,9 @@ class Story {
     const is = this.#chance.one(['restore without status', 'new child of a parent', ...all] as const);
     if (is === 'restore without inventory')
       this.#good.splice(0, Infinity, { at: this.#steps.length, input: this.#input });
-    this.#steps.push(
-      is === 'restore without inventory' ? { is, isLoss: true, input: this.#input } : { is, isLoss: true },
-    );
+    const hasUpgradeHook = this.#shape.hooks.some(({ phases }) => /upgrade/i.test(phases.join()));
+    const upgrades = is === 'restore without inventory' && hasUpgradeHook;
+    this.#steps.push(upgrades ? { is, isLoss: true, input: this.#input } : { is, isLoss: true });
   }
 
   #installAgain(): void {
