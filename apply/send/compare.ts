@@ -40,20 +40,23 @@ export async function compareObject(
   const { apiVersion, kind, metadata } = object;
   const resource = await cluster.discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
   if (resource === undefined) return MISSING;
-  const wanted = updatePolicy === 'Once' ? undefined : await dryRun(cluster, planned, body, signal);
-  if (wanted !== undefined && 'isRepaired' in wanted) return found(resource, wanted.object, 'changed');
-  if (wanted !== undefined && 'object' in wanted && isSeenAs(wanted.object))
-    return found(resource, wanted.object, undefined);
+  // With `Once`, the object only has to exist.
+  const dryRunResult = updatePolicy === 'Once' ? undefined : await dryRun(cluster, planned, body, signal);
+  if (dryRunResult !== undefined && 'isRepaired' in dryRunResult)
+    return found(resource, dryRunResult.object, 'changed');
+  if (dryRunResult !== undefined && 'object' in dryRunResult && isSeenAs(dryRunResult.object))
+    return found(resource, dryRunResult.object, undefined);
   const live = await findLive(cluster.client, resource, metadata, { signal });
   if (live === undefined) return MISSING;
-  if (wanted === undefined) return found(resource, live, undefined);
-  if ('refusal' in wanted) {
-    if (deniesDryRuns(wanted.refusal))
+  if (dryRunResult === undefined) return found(resource, live, undefined);
+  if ('refusal' in dryRunResult) {
+    // A webhook that denies dry runs leaves only the manifest to compare with.
+    if (deniesDryRuns(dryRunResult.refusal))
       return found(resource, live, isWithin(omit(object, 'status'), live) ? undefined : 'changed');
-    const words = withoutSecretValues(wanted.refusal, [object, live]);
+    const words = withoutSecretValues(dryRunResult.refusal, [object, live]);
     return found(resource, live, `an apply would be rejected: ${words}`);
   }
-  return found(resource, live, sameContent(live, wanted.object) ? undefined : 'changed');
+  return found(resource, live, sameContent(live, dryRunResult.object) ? undefined : 'changed');
 }
 
 function found(resource: ApiResource, object: KubeObject, difference: string | undefined): Comparison {
@@ -69,9 +72,13 @@ async function dryRun(
 ): Promise<Sent | { refusal: string }> {
   try {
     const options = { dryRun: true, wasApplied: true, signal };
-    const shared = await asShared(cluster, planned, body, options);
-    if (typeof shared !== 'string') return shared;
-    return await applyOrRepair(cluster, await withoutYielded(cluster, planned, shared, options), options);
+    const bodyOrResult = await asShared(cluster, planned, body, options);
+    if (typeof bodyOrResult !== 'string') return bodyOrResult;
+    return await applyOrRepair(
+      cluster,
+      await withoutYielded(cluster, planned, bodyOrResult, options),
+      options,
+    );
   } catch (error) {
     if (!(error instanceof ApiError) || isRetryable(error, { conflict: true })) throw error;
     return { refusal: refusalWords(error) };

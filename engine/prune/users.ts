@@ -59,18 +59,20 @@ export function asUser(object: KubeObject, owners: Owners, claims: readonly Obje
   const isDeleted = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined;
   const hasNoFuture = owners.isOrphaned || owners.live.some(isDeleted);
   if (object.kind === 'Pod' && isDeleted(object) && owners.uids.length > 0 && !hasNoFuture) return undefined;
-  const ofTemplates = claims.filter(({ name }) => isFromTemplates(object, name));
+  // A StatefulSet that was scaled down has made more claims than it uses now.
+  const everMade = claims.filter(({ name }) => isFromTemplates(object, name));
+  const inUseNow = everMade.filter((key) => userOf(key, [object]));
   const named = objectsNamedBy(object);
-  const top = [object, ...owners.live].findLast((one) => labelledRelease(one) !== undefined);
-  const by = top && labelledRelease(top);
+  const topApplied = [object, ...owners.live].findLast((one) => labelledRelease(one) !== undefined);
+  const release = topApplied && labelledRelease(topApplied);
   return {
     key: keyOf(object),
     uids: [object.metadata.uid ?? '', ...owners.uids],
     state: stateOf(object),
-    names: new Set([...named, ...ofTemplates.filter((key) => userOf(key, [object]))].map(keyString)),
+    names: new Set([...named, ...inUseNow].map(keyString)),
     secrets: named.filter(isSecret),
-    claims: [...claimsIn(object), ...ofTemplates.map(({ name }) => name)],
+    claims: [...claimsIn(object), ...everMade.map(({ name }) => name)],
     isEnding: hasNoFuture || isDeleted(object),
-    applied: top && by && { key: keyOf(top), by },
+    applied: topApplied && release && { key: keyOf(topApplied), by: release },
   };
 }

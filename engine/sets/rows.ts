@@ -39,10 +39,8 @@ function settledRowIn(decision: SetDecision): (name: string) => ApplicationRow {
   const { completedVersions = [] } = facts.fleet?.status ?? {};
   return (name) => {
     const row = { name, ...countsOf(decision, name) };
-    if (
-      closure === undefined ||
-      facts.applications.get(name)?.some((one) => returning.has(nameOf(one))) !== true
-    )
+    const isReturning = facts.applications.get(name)?.some((one) => returning.has(nameOf(one))) === true;
+    if (closure === undefined || !isReturning)
       return defined({
         ...row,
         state: 'Proven',
@@ -73,15 +71,18 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
     name,
     ...(kind === 'Deletion' ? { releases: wanted.length, updated: gone } : countsOf(decision, name)),
   };
-  if (state !== 'Open') {
+  const isHeld = state !== 'Open';
+  if (isHeld) {
     const { currentVersion } = facts.fleet?.status ?? {};
     const earlier = facts.revisions.get(currentVersion ?? '')?.releases;
-    const hasLeft = (one: Release): boolean =>
+    const differsFromCurrentVersion = (one: Release): boolean =>
       facts.live.has(nameOf(one)) &&
       earlier?.has(nameOf(one)) === true &&
       !isSameContent(facts.live.get(nameOf(one)), earlier.get(nameOf(one)));
     const canGoBack =
-      kind === 'Content' && goesBack !== true && facts.applications.get(name)?.some(hasLeft) === true;
+      kind === 'Content' &&
+      goesBack !== true &&
+      facts.applications.get(name)?.some(differsFromCurrentVersion) === true;
     return defined({
       ...row,
       state,
@@ -90,13 +91,15 @@ function rowOf(decision: SetDecision, change: Change): ApplicationRow {
       hasHotfix: hasHotfix(decision, change) || undefined,
       release,
       lastGood: canGoBack ? currentVersion : undefined,
-      isHeld: true,
+      isHeld,
     });
   }
   if (kind === 'Install') {
-    const failed = installedFirst(facts, change)
-      .map(nameOf)
-      .find((one) => [facts.live.get(one)].some((live) => live && outcomeOf(live) === 'failed'));
+    const hasFailed = (one: string): boolean => {
+      const live = facts.live.get(one);
+      return live !== undefined && outcomeOf(live) === 'failed';
+    };
+    const failed = installedFirst(facts, change).map(nameOf).find(hasFailed);
     const message = 'its other Releases are created when it is ready in its first wave';
     return defined({
       ...row,

@@ -39,11 +39,8 @@ export async function* judgeArtifact(
   trust: Trust,
   signal: AbortSignal,
 ): AsyncGenerator<SignatureVerdict> {
-  const {
-    digest,
-    layers,
-    content: [archive, other],
-  } = artifact;
+  const { digest, layers, content } = artifact;
+  const [archive] = content;
   // Only such a digest was compared with the manifest.
   if (!DIGEST.test(digest)) {
     yield { flaw: 'unsupported', detail: 'its digest is not a SHA-256' };
@@ -51,7 +48,7 @@ export async function* judgeArtifact(
   }
   const provenance = layers.find(({ mediaType }) => mediaType === PROVENANCE);
   // It covers one archive, so it says nothing about an artifact with more content.
-  if (provenance && archive && other === undefined) {
+  if (provenance && archive && content.length === 1) {
     const version = EXACT_VERSION.exec(artifact.tag.replace('_', '+'))?.[0];
     const chart = { name: registry.repository.name, version, digest: archive.digest };
     yield keysEndingIn(trust, '.asc').length === 0
@@ -86,13 +83,16 @@ async function* signatureLayers(registry: Registry, digest: string): AsyncGenera
       yield* await listedAt(registry, `manifests/${referrer.digest}`, 'layers');
 }
 
+/** What registries answer if they have no API for referrers. */
+const NO_REFERRERS_API = [400, 401, 403, 404, 405, 406, 501];
+
 async function listedAt(
   registry: Registry,
   at: string,
   field: 'layers' | 'manifests',
 ): Promise<Descriptor[]> {
   const accept = `${MANIFEST_TYPE}, ${INDEX_TYPE}, application/vnd.docker.distribution.manifest.v2+json`;
-  const absent = at.startsWith('referrers/') ? [400, 401, 403, 404, 405, 406, 501] : [404];
+  const absent = at.startsWith('referrers/') ? NO_REFERRERS_API : [404];
   const listed: Descriptor[] = [];
   let page: URL | undefined = registry.urlOf(at);
   for (let read = 0; page !== undefined && read < MAX_PAGES; read++) {
@@ -110,9 +110,9 @@ function signaturesFirst(referrers: readonly Descriptor[]): Descriptor[] {
   const rankOf = (referrer: Descriptor): number => {
     const type = valueAt(referrer, '/artifactType');
     const predicate = valueAt(referrer, '/annotations/dev.sigstore.bundle.predicateType') ?? COSIGN_SIGN;
-    return Number(
-      (typeof type === 'string' && !/sigstore|cosign|empty/.test(type)) || predicate !== COSIGN_SIGN,
-    );
+    const isOtherArtifact =
+      (typeof type === 'string' && !/sigstore|cosign|empty/.test(type)) || predicate !== COSIGN_SIGN;
+    return isOtherArtifact ? 1 : 0;
   };
   return referrers.toSorted((a, b) => rankOf(a) - rankOf(b));
 }

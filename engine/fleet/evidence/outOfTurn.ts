@@ -2,7 +2,7 @@
 import { isDue, type LiveUpdate, type Update } from '../members/updates.ts';
 import { judge } from './judge.ts';
 import { isLongUnwell } from './memory.ts';
-import { begun, fill, type Schedule } from './schedule.ts';
+import { recordToBegin, fill, type Schedule } from './schedule.ts';
 
 /** While the canary is sick itself: the members of later waves that have been unhealthy for long. */
 export function scheduleSick(updates: readonly Update[], schedule: Schedule): readonly Update[] {
@@ -10,7 +10,7 @@ export function scheduleSick(updates: readonly Update[], schedule: Schedule): re
   return fill(updates, schedule, (update) => {
     const { wave, member } = update;
     if (wave >= unapproved || !member.isReachable || !isLongUnwell(memory, member, upMs)) return undefined;
-    const record = begun(update, schedule, false);
+    const record = recordToBegin(update, schedule, false);
     return record?.exempt === 'Unhealthy' ? record : undefined;
   });
 }
@@ -19,7 +19,7 @@ export function scheduleSick(updates: readonly Update[], schedule: Schedule): re
 export function scheduleBack(updates: readonly Update[], schedule: Schedule): readonly Update[] {
   return fill(updates, schedule, (update) =>
     update.wave < schedule.unapproved && isBroken(update, schedule)
-      ? begun(update, schedule, true)
+      ? recordToBegin(update, schedule, true)
       : undefined,
   );
 }
@@ -32,7 +32,7 @@ export function scheduleRetries(updates: readonly Update[], schedule: Schedule):
     const { record, member } = update;
     const mayGo = member.version === schedule.rollout.spec.version || update.wave < schedule.unapproved;
     return record.state !== 'Waiting' && member.isReachable && mayGo
-      ? begun(update, schedule, true)
+      ? recordToBegin(update, schedule, true)
       : undefined;
   });
 }

@@ -1,3 +1,6 @@
+// Chooses the members that get the version next, and makes their records. A gated rollout uses `scheduleNext`, an expedited one `scheduleAll`.
+// `pace` allows some members at a time: each takes a "place" until it is finished. A record has the member's baseline, which is its health
+// before the update. If the member still runs a version that never completed, `kept` is its baseline from before that version.
 import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
@@ -76,7 +79,7 @@ function needsVersion({ record }: Update): boolean {
   return record.kept !== undefined || record.from === undefined;
 }
 
-/** Schedules the members that are next, account by account. */
+/** Schedules the members that are next, within the limits of `pace` and the budgets of the gate. */
 export function scheduleNext(updates: readonly Update[], schedule: Schedule): readonly Update[] {
   const mayBeUnmeasured = measure(updates, schedule).isEnough;
   const live = updates.filter(isLive);
@@ -92,8 +95,11 @@ export function scheduleNext(updates: readonly Update[], schedule: Schedule): re
       update.member.version !== schedule.rollout.spec.version && update.record.failedIn === undefined;
     if (isFailing && isFurther) return undefined;
     // All of them would be updated at once when their Cluster answers again.
-    if (!update.member.isReachable && (placesAway -= 1) < 0) return undefined;
-    return ranItBefore(update, schedule) ?? inTurn(update, begun(update, schedule, mayBeUnmeasured));
+    if (!update.member.isReachable) {
+      if (placesAway <= 0) return undefined;
+      placesAway -= 1;
+    }
+    return ranItBefore(update, schedule) ?? inTurn(update, recordToBegin(update, schedule, mayBeUnmeasured));
   });
 }
 
@@ -192,10 +198,10 @@ export function scheduleAll(updates: readonly Update[], schedule: Schedule): rea
     const kept = keptBy(update, schedule);
     // What a version that never completed has broken has to recover.
     const exempt = kept === undefined ? (exemptionOf(member, schedule) ?? record.exempt) : kept.exempt;
-    // A later rollout may need it.
-    const isNew = record.state === 'Waiting' && kept === undefined && isMeasured(member, gating);
+    // This rollout has no gate, but a later one may need the baseline.
+    const needsBaseline = record.state === 'Waiting' && kept === undefined && isMeasured(member, gating);
     const known = record.baseline === undefined ? (record.kept ?? {}) : record;
-    const before = isNew ? baselineOf(member, gating, memory) : beforeIn(known);
+    const before = needsBaseline ? baselineOf(member, gating, memory) : beforeIn(known);
     return { ...update, record: { ...scheduled(update, schedule), ...(exempt && { exempt }), ...before } };
   });
 }
@@ -213,23 +219,27 @@ export function ranItBefore(
   { rollout, completed, gating, memory }: Schedule,
 ): FleetWaveMember | undefined {
   const { version, completedBefore } = rollout.spec;
-  const isNew =
+  const isUntouched =
     record.state === 'Waiting' &&
     record.attempt === undefined &&
     record.mustRecover !== true &&
     member.inSet?.isRetried !== true;
   if (
-    !isNew ||
+    !isUntouched ||
     !runs(member, version) ||
     (member.failure !== undefined && (!completedBefore || record.kept !== undefined))
   )
     return undefined;
-  const found = isAsFound(member, completed) && isMeasured(member, gating);
-  const before = record.kept ?? (found && baselineOf(member, gating, memory));
-  return { ...record, ...(!completedBefore && before), state: 'Converged' };
+  if (completedBefore) return { ...record, state: 'Converged' };
+  const isBaseline = isAsFound(member, completed) && isMeasured(member, gating);
+  const before = record.kept ?? (isBaseline ? baselineOf(member, gating, memory) : undefined);
+  return { ...record, ...before, state: 'Converged' };
 }
 
-/** What a member had before a version that never completed. If a former Fleet has written that, nothing is known. */
+/** A former Fleet has written the version that never completed, and its records are gone. */
+const NOTHING_KNOWN = Object.freeze({});
+
+/** What a member had before a version that never completed; undefined if it runs no such version. */
 function keptBy(
   { record, member }: LiveUpdate,
   { hasCompleted, completed }: Schedule,
@@ -238,7 +248,7 @@ function keptBy(
   const { attempt, version } = member;
   const isLeftOver =
     !hasCompleted && attempt !== undefined && version !== undefined && !completed.includes(version);
-  return record.kept ?? (isLeftOver ? {} : undefined);
+  return record.kept ?? (isLeftOver ? NOTHING_KNOWN : undefined);
 }
 
 function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWaveMember {
@@ -246,40 +256,41 @@ function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWav
   const { spec } = schedule.rollout;
   const { passed: _, reference: __, failedBefore, mustRecover, ...known } = record;
   const isOther = member.version !== spec.version;
-  // Only a failure under a completed version is old.
-  const isOld =
+  // Only such a failure is excused. Any other has to go with this version.
+  const failedUnderCompletedVersion =
     (isOther && completed.includes(member.version ?? '')) ||
     (record.state === 'Waiting'
       ? record.kept?.failedBefore === true
       : failedBefore === true && mustRecover !== true);
   return {
+    // A render that the record has already is kept: `known` comes second.
     ...(isOther && !spec.completedBefore && member.unnamedIn !== undefined && { render: member.unnamedIn }),
     ...known,
     ...{ state: 'Scheduled', attempt, clock },
-    ...(member.failure?.mayBeOld === true && { failedBefore: true, ...(!isOld && { mustRecover: true }) }),
+    ...(member.failure?.mayBeOld === true && {
+      failedBefore: true,
+      ...(!failedUnderCompletedVersion && { mustRecover: true }),
+    }),
   };
 }
 
-/** @returns undefined if the member has to wait until its health is known */
-export function begun(
+/**
+ * The record with which a member begins its update, with the baseline that the gate will compare it with.
+ * @returns undefined if the member has to wait until its health is known
+ */
+export function recordToBegin(
   update: LiveUpdate,
   schedule: Schedule,
   mayBeUnmeasured: boolean,
 ): FleetWaveMember | undefined {
   const { member } = update;
-  const { rollout, gating, memory, upMs, acceptsLevels, completed, control } = schedule;
+  const { rollout, gating, memory, upMs, completed, control } = schedule;
   const { signals } = gating;
   const { version, completedBefore } = rollout.spec;
   const kept = completedBefore ? undefined : keptBy(update, schedule);
   const hasIt = member.version === version || (member.running === version && !completedBefore);
   if (hasIt || kept !== undefined) {
-    // What it has got from a version that never completed must not become its baseline, nor an excuse.
-    const renewed = signals.filter(({ isCounter }) => acceptsLevels || isCounter === true);
-    const known = { ...scheduled(update, schedule), ...kept };
-    const before = acceptsLevels ? { ...omit(known, 'idle', 'busy'), ...trafficOf(member, signals) } : known;
-    const baseline = { ...before.baseline, ...levelsOf(member, renewed) };
-    const record =
-      before.baseline === undefined && Object.keys(baseline).length === 0 ? before : { ...before, baseline };
+    const record = withEarlierBaseline({ ...scheduled(update, schedule), ...kept }, member, schedule);
     return hasIt ? record : withOldErrors(record, member, signals);
   }
   const fresh = omit(scheduled(update, schedule), 'exempt', 'baseline', 'idle', 'busy');
@@ -292,4 +303,21 @@ export function begun(
   const mustWait =
     completed.includes(member.version ?? '') && !needsVersion(update) && !isLongUnwell(memory, member, upMs);
   return mustWait ? undefined : { ...measured, exempt: 'Unhealthy' };
+}
+
+/**
+ * What a member has got from a version that never completed must not become its baseline, nor an excuse. So it keeps the earlier one.
+ * Only counters begin at their present level, or all signals if a user has accepted the present levels.
+ */
+function withEarlierBaseline(
+  known: FleetWaveMember,
+  member: Member,
+  { acceptsLevels, gating: { signals } }: Schedule,
+): FleetWaveMember {
+  const renewed = signals.filter(({ isCounter }) => acceptsLevels || isCounter === true);
+  const before = acceptsLevels ? { ...omit(known, 'idle', 'busy'), ...trafficOf(member, signals) } : known;
+  const baseline = { ...before.baseline, ...levelsOf(member, renewed) };
+  return before.baseline === undefined && Object.keys(baseline).length === 0
+    ? before
+    : { ...before, baseline };
 }

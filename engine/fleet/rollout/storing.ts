@@ -17,13 +17,14 @@ export function mayStoreLater(
   status: FleetRolloutStatus,
 ): boolean {
   // The clock of a paused rollout stands still.
-  const storedMs =
+  const sinceStoredMs =
     status.state === 'Paused' ? situation.sinceSummaryMs : sinceMs(clock, rollout.status?.clock?.now);
-  if (live.length <= LARGE.members || storedMs >= LARGE.everyMs) return false;
-  const isBegun = live.some(
+  if (live.length <= LARGE.members || sinceStoredMs >= LARGE.everyMs) return false;
+  // A member is updated only after its record is stored. So neither the start of a wave nor an expedited rollout may wait.
+  const hasWaveBegun = live.some(
     (update) => update.wave === schedule.wave && !isDue(update.record, schedule.attempt),
   );
-  const isScheduling =
+  const hasExpeditedMembersDue =
     status.mode === 'Expedited' && live.some(({ record }) => isDue(record, schedule.attempt));
   // A member that fails after it has passed is stored at once: a user could exempt it before the failure is recorded.
   const hasGotWorse = live.some(
@@ -33,8 +34,8 @@ export function mayStoreLater(
       situation.updateOf.get(record.uid)?.record.failedIn !== record.failedIn,
   );
   return (
-    isBegun &&
-    !isScheduling &&
+    hasWaveBegun &&
+    !hasExpeditedMembersDue &&
     !hasGotWorse &&
     isDeepStrictEqual(urgentParts(rollout.status), urgentParts(status))
   );
@@ -61,7 +62,7 @@ function urgentParts(status: FleetRolloutStatus = {}): unknown[] {
 export function writesFor(look: Look, status: FleetRolloutStatus, updates: readonly Update[]): Write[] {
   const { situation, rollout } = look;
   const parts = changedParts(partsOf(rollout, situation.waves), updates);
-  if (parts.length === 0 && !isWorthStoring(rollout.status, keepUntilReported(look, status))) return [];
+  if (parts.length === 0 && !isWorthStoring(rollout.status, withStoredSignals(look, status))) return [];
   const updated = parts.map((object): Write => ({ do: 'update', object }));
   return isDeepStrictEqual(rollout.status, status) ? updated : [...updated, ...statusWrites(rollout, status)];
 }
@@ -70,7 +71,7 @@ export function writesFor(look: Look, status: FleetRolloutStatus, updates: reado
  * Just after its start, a controller knows fewer signals than the stored status has. That difference is no reason for a write,
  * so the fields that depend on signals are compared with their stored values in place.
  */
-function keepUntilReported(
+function withStoredSignals(
   { situation, status: stored }: Look,
   status: FleetRolloutStatus,
 ): FleetRolloutStatus {
