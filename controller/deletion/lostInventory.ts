@@ -1,8 +1,10 @@
-import { RELEASE_LABEL } from '../../api/annotations.ts';
+import { FINALIZER, RELEASE_LABEL } from '../../api/annotations.ts';
+import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { entryKey, Inventory } from '../../apply/stored/inventory.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
+import { isNotFound, unless } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
 import type { Services } from '../run/services.ts';
 import type { InventoryStore } from '../store/inventory.ts';
@@ -22,7 +24,7 @@ export async function restoreInventory(
   const { status = {} } = release;
   // Once the deletion is under way, parts are missing because it has deleted them.
   const isUnderWay = conditionOf(status.conditions, 'Applied')?.reason === 'Deleting';
-  if (isUnderWay || !store.isIncomplete) return;
+  if (isUnderWay || !store.isIncomplete || (await hasEnded(services, release))) return;
   const renders = new Set([status.lastAttempted?.renderRef, status.lastSuccessful?.renderRef]);
   const unreadable: RenderUnreadable[] = [];
   for (const renderRef of renders) {
@@ -38,6 +40,20 @@ export async function restoreInventory(
   // A render that was rejected before it was applied is in no store.
   const [error] = unreadable;
   if (error !== undefined && inventory.size === 0) warnOfLostInventory(services, release, error);
+}
+
+/**
+ * The watch may still show a Release whose deletion is complete, and has removed the inventory. Deciding again could delete what was
+ * left on purpose, since the parent no longer says that it has pruned the Release.
+ */
+async function hasEnded({ home, command }: Services, { metadata }: Release): Promise<boolean> {
+  if (command !== undefined) return false;
+  const live = await home.client.get<Release>(RESOURCES.Release, metadata).catch(unless(isNotFound));
+  return (
+    live === undefined ||
+    live.metadata.uid !== metadata.uid ||
+    !(live.metadata.finalizers ?? []).includes(FINALIZER)
+  );
 }
 
 async function entriesOf(services: Services, release: Release, renderRef: string): Promise<Inventory> {

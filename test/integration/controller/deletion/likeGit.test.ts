@@ -16,8 +16,8 @@ const FIXED = sized<number[]>({
   long: [1_937_111_663, 1_937_111_756, 1_937_111_763, 1_937_111_791],
 });
 const drawn = Array.from({ length: repeats({ short: 1, long: 10 }) }, (_, index) => SEED + index);
-/** These have found a fault with a set, a Secret whose wait began again and again, and a status that never rested. */
-const WIDE = sized<number[]>({ short: [], long: [6038, 887_478_220, 887_478_270] });
+/** These have found a fault with a set, a Secret whose wait began again and again, a status that never rested, and a deletion that ran twice. */
+const WIDE = sized<number[]>({ short: [], long: [6038, 887_478_220, 887_478_270, 887_478_327] });
 const seeds = [...drawn, ...FIXED, ...WIDE];
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
 
