@@ -8,8 +8,8 @@ import { PAGES, readPage, ROOT, yamlIn } from '../../support/pages.ts';
 
 /** Their blocks are the files in manifests/examples/migration, which other tests apply. */
 const GUIDES = /^docs\/guides\/from-/;
-/** Kustomize or GitHub reads it, not the API server. */
-const FOR_OTHERS = /^kind: Kustomization$|^on: pull_request$/m;
+/** Kustomize, GitHub or Helm reads it, not the API server. */
+const FOR_OTHERS = /^kind: Kustomization$|^on: pull_request$|^networkPolicy:$/m;
 
 interface Example {
   kind: string;
