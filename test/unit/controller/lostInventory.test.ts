@@ -19,7 +19,10 @@ test.each([
   async (_, live, loads) => {
     const load = vi.fn<() => Promise<never>>().mockRejectedValue(new Error('the render is read'));
     const services = { home: { client: { get: () => Promise.resolve(live) } }, renders: { load } };
-    const records = { store: { isIncomplete: true } as InventoryStore, inventory: new Inventory() };
+    const records = {
+      store: { isIncomplete: true } as unknown as InventoryStore,
+      inventory: new Inventory(),
+    };
     const [{ status }] = await Promise.allSettled([
       restoreInventory(services as unknown as Services, release, records),
     ]);
