@@ -1,3 +1,4 @@
+import { unescaped } from './escapes.ts';
 import { formsOf, FRAGMENT, fragmentsOf, looksGenerated, runsIn, SHORTEST } from './secretForms.ts';
 import { withoutUrlSecrets } from './urlSecrets.ts';
 
@@ -7,6 +8,9 @@ const MAX = { forms: 20_000, fragments: 50_000 };
 const ALL_HIDDEN = '(not shown: the Secrets of the Release have too many lines to look for their values)';
 /** A text of this length may have been cut without a mark. */
 const MAY_BE_CUT = 100;
+
+/** Such as an address in an address, in JSON. */
+const LAYERS_OF_ESCAPES = 3;
 
 type Span = readonly [start: number, end: number];
 
@@ -70,6 +74,19 @@ export class Redaction {
   #spansIn(text: string): Span[] | undefined {
     this.#index();
     if (this.#forms.size > MAX.forms) return undefined;
+    return this.#forms.size === 0 ? [] : this.#spansBelow(text, LAYERS_OF_ESCAPES);
+  }
+
+  #spansBelow(text: string, layers: number): Span[] {
+    const spans = this.#plainSpansIn(text);
+    const inner = layers === 0 ? undefined : unescaped(text);
+    if (inner === undefined) return spans;
+    for (const [start, end] of this.#spansBelow(inner.text, layers - 1))
+      spans.push([inner.origins[start] ?? 0, inner.origins[end] ?? text.length]);
+    return spans;
+  }
+
+  #plainSpansIn(text: string): Span[] {
     const spans: Span[] = [];
     const hasCut = text.includes('…');
     for (const form of this.#forms) {

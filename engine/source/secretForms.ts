@@ -45,10 +45,9 @@ export function formsOf(value: string): string[] {
     /[!'()*]/g,
     (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
   );
-  const inUrls = [escaped, strict, strict.replaceAll('%2F', '/')].flatMap((text) => [
-    text,
-    text.replaceAll('%20', '+'),
-  ]);
+  const inUrls = [value.replaceAll(' ', '+'), escaped, strict, strict.replaceAll('%2F', '/')].flatMap(
+    (text) => [text, text.replaceAll('%20', '+')],
+  );
   const all = [...plain, ...inUrls, ...inBase64(value)];
   return [...new Set(all)].filter((text) => text.length >= SHORTEST);
 }

@@ -74,3 +74,22 @@ test('A log hides a short value only as a whole word, and a long one in the form
     '/usr/lib/postgresql as (a value from a Secret) with x(a value from a Secret)',
   );
 });
+
+test.each([
+  ['lower-case percent signs', 'p%40ss%2fw%c3%b6rd %26 it%27s%f0%9f%94%91'],
+  ['a form, with some signs left', "p@ss%2fw%C3%B6rd+%26+it's%F0%9F%94%91"],
+  ['an address in an address', 'p%2540ss%252fw%25c3%25b6rd%2520%2526%2520it%2527s%25f0%259f%2594%2591'],
+  ['the JSON of Python', String.raw`p@ss/w\u00f6rd & it's\ud83d\udd11`],
+  ['the JSON of .NET', String.raw`p@ss/w\u00F6rd \u0026 it\u0027s\uD83D\uDD11`],
+  ['the JSON of PHP', String.raw`p@ss\/w\u00f6rd & it's\ud83d\udd11`],
+  ['JSON in JSON', String.raw`p@ss/w\\u00f6rd & it's\\ud83d\\udd11`],
+  ['the bytes of Python', String.raw`p@ss/w\xc3\xb6rd & it\'s\xf0\x9f\x94\x91`],
+  ['the ASCII of Python', String.raw`p@ss/w\xf6rd & it's\U0001f511`],
+  ['Rust', String.raw`p@ss/w\u{f6}rd & it\'s\u{1f511}`],
+  ['HTML', 'p@ss&#x2F;w&#246;rd &amp; it&#39;s🔑'],
+])('A log hides a value in %s', (_, written) => {
+  const line = (text: string) => String.raw`100%25 of \u00e4 failed: key=${text}, %zz &#9999999; end`;
+  expect(new Redaction(["p@ss/wörd & it's🔑"]).applyToLog(line(written))).toBe(
+    line('(a value from a Secret)'),
+  );
+});
