@@ -2,6 +2,7 @@
 import { parseDuration } from '../../api/duration.ts';
 import { NAME_PATTERN } from '../../api/limits.ts';
 import { usageProblem } from '../../client/base/problem.ts';
+import { versionsOf } from '../../engine/rollout/versions.ts';
 import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, unless } from '../../kube/transport/errors.ts';
@@ -32,8 +33,13 @@ export const apply: Command = async (given) => {
   };
   // A pipe can be read only once.
   let named: Promise<Named> | undefined;
+  const stranded = new Set<string | undefined>();
   const attempt = (): Promise<number> =>
-    Driver.use(call, (driver) => applyWith(call, driver, () => (named ??= readNamed(call))));
+    Driver.use(call, async (driver) => {
+      const { code, ended } = await applyWith(call, driver, () => (named ??= readNamed(call)));
+      for (const { release } of ended.filter(leavesEarlierFailure)) stranded.add(release.metadata.uid);
+      return code;
+    });
   const code = await attempt().catch((error: unknown) => {
     if (!(error instanceof LeaseLost)) throw error;
     call.io.stderr.write(
@@ -41,9 +47,13 @@ export const apply: Command = async (given) => {
     );
     return attempt();
   });
-  const replaced = toTakeBack(call);
-  if (INTERRUPTED.includes(code) && replaced.length > 0)
-    await (await import('./cancelled.ts')).goBackAfterSignal(call, replaced);
+  const isInterrupted = INTERRUPTED.includes(code);
+  const replaced = toTakeBack(call).filter(({ metadata }) => isInterrupted || stranded.has(metadata.uid));
+  const isBack = replaced.length > 0 && (await (await import('./atomic.ts')).goBack(call, replaced));
+  if (isBack && isInterrupted)
+    call.io.stderr.write(
+      'Interrupted: the new version was not rolled out. To try again, repeat the command.\n',
+    );
   return code;
 };
 
@@ -56,7 +66,22 @@ function toTakeBack({ flags, replaced }: Applying): Release[] {
   return flags.atomic ? [...first.values()] : [];
 }
 
-async function applyWith(call: Applying, driver: Driver, readFiles: () => Promise<Named>): Promise<number> {
+/** The version has failed before its first object, so the controller has nothing to take back. But what still runs has failed too. */
+function leavesEarlierFailure({ state, release }: RolloutView): boolean {
+  const { lastAttempted, lastHealthy } = release.status ?? {};
+  const [running] = versionsOf(release);
+  return (
+    state.phase === 'failed' &&
+    running?.message !== undefined &&
+    ![lastAttempted?.renderRef, lastHealthy?.renderRef].includes(running.renderRef)
+  );
+}
+
+async function applyWith(
+  call: Applying,
+  driver: Driver,
+  readFiles: () => Promise<Named>,
+): Promise<{ code: number; ended: RolloutView[] }> {
   // 1. Make the Releases that the command line wants.
   void driver.readAhead();
   const wanted = inWriteOrder(
@@ -64,7 +89,10 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
     ({ release }) => release,
   ).flat();
   if (call.flags.dryRun)
-    return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
+    return {
+      code: await (await import('./print.ts')).printDifference(call, driver.session, wanted),
+      ended: [],
+    };
 
   // 2. Render and check them. Up to here, a mistake changes nothing.
   const { prepared, missing } = await prepare(call, driver, wanted);
@@ -86,13 +114,13 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
       return 0;
     },
   );
-  if (interrupted !== 0) return interrupted;
+  if (interrupted !== 0) return { code: interrupted, ended };
 
   // 4. Say how it has ended.
   const { local, wait, retry } = call.flags;
   const code = reportRollouts(call, ended, { isLocal: local, next: stepIfHeld, retries: wait || retry });
   if (code === 0) call.io.stdout.write(await notes());
-  return code;
+  return { code, ended };
 }
 
 function refuseConflictingFlags({ flags, name }: Invocation): void {

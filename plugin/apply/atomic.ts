@@ -1,4 +1,5 @@
-// After SIGINT or SIGTERM, `apply --atomic` goes back before it exits, as helm does (docs/guides/apply.md, "A cancelled job").
+// Where the controller does not roll back by itself, `apply --atomic` goes back before it exits, as helm does: after a signal, and from the
+// failed version of an earlier command (docs/guides/apply.md, "A cancelled job").
 import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import { readInventory } from '../../client/session/inventory.ts';
@@ -11,11 +12,14 @@ import { refuseOvertaken } from './mark.ts';
 import type { RolloutView } from './progress.ts';
 import { reportRollouts } from './report.ts';
 import { writePin } from './rollback.ts';
-import { CANCELLED } from './wanted.ts';
+import { ATOMIC_PIN } from './wanted.ts';
 import { versionName } from './versionName.ts';
 
-/** @param replaced the Releases as they were before the command. After a takeover, the way back is version 0 */
-export async function goBackAfterSignal(given: Invocation, replaced: readonly Release[]): Promise<void> {
+/**
+ * @param replaced the Releases as they were before the command. After a takeover, the way back is version 0
+ * @returns whether there was a way back to wait for
+ */
+export async function goBack(given: Invocation, replaced: readonly Release[]): Promise<boolean> {
   // Without a handler, a second signal ends the process.
   const call = { ...given, io: { ...given.io, onInterrupt: () => () => undefined } };
   let ended: RolloutView[] = [];
@@ -37,11 +41,8 @@ export async function goBackAfterSignal(given: Invocation, replaced: readonly Re
       return 0;
     });
   });
-  if (ended.length === 0) return;
   reportRollouts(call, ended, { isLocal: call.flags.local, next: () => undefined, retries: true });
-  call.io.stderr.write(
-    'Interrupted: the new version was not rolled out. To try again, repeat the command.\n',
-  );
+  return ended.length > 0;
 }
 
 /** Pins the version that was healthy before the command. @returns undefined if there is nothing to wait for */
@@ -55,7 +56,7 @@ async function takeBack({ io }: Invocation, driver: Driver, before: Release): Pr
   const isSeen = observedGeneration === live.metadata.generation;
   // The version has failed already, or the command has brought no other one.
   if (isSeen && (isTakenBack(live) || lastAttempted?.renderRef === renderRef)) return live;
-  const pin = { renderRef, reason: CANCELLED };
+  const pin = { renderRef, reason: ATOMIC_PIN };
   const to = String(pinnedNumber({ ...live, spec: { ...live.spec, pin } }) ?? renderRef);
   const release = await writePin(driver, live, { pin, to });
   const { name, namespace = '' } = live.metadata;

@@ -138,7 +138,7 @@ function forceAdvice(release: Release, { flags }: Invocation): string | undefine
 
 function staysText(release: Release, number: number): string {
   const { name, namespace = '' } = release.metadata;
-  return `Release ${name} in ${namespace} runs version ${number}, since the one after it ${isCancelled(release) ? 'was cancelled' : 'has failed'}. Nothing was changed.
+  return `Release ${name} in ${namespace} runs version ${number}, since the one after it ${isCancelled(release) ? 'did not succeed' : 'has failed'}. Nothing was changed.
 To pin it, add --to ${number}. To choose an earlier one: ${historyCommand(release)}\n`;
 }
 

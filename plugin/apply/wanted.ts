@@ -224,11 +224,11 @@ export function isRollbackPin(release: Release, suffix = ''): boolean {
   );
 }
 
-/** The reason of the pin with which an interrupted `apply --atomic` goes back. */
-export const CANCELLED = 'apply --atomic was interrupted';
+/** The reason of the pin with which `apply --atomic` goes back. */
+export const ATOMIC_PIN = 'apply --atomic did not succeed';
 
 export function isCancelled(release: Release): boolean {
-  return release.spec.pin?.reason === CANCELLED && isRollbackPin(release);
+  return release.spec.pin?.reason === ATOMIC_PIN && isRollbackPin(release);
 }
 
 /** The user has gone back from one input, and now gives another. A job that was cancelled may run again as it is. */
@@ -257,7 +257,7 @@ function unpinned(wanted: Wanted): Wanted {
     notes: [
       ...wanted.notes,
       isCancelled(wanted.release)
-        ? 'this ends the pin of the interrupted command'
+        ? 'this ends the pin of the earlier --atomic'
         : 'the new input ends the pin of `kubectl convoy rollback`',
     ],
   };

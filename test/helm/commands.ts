@@ -56,11 +56,10 @@ interface Upgrade {
 
 type Command = Upgrade | { backTo: number };
 
-function drawUpgrade({ is, one }: Chance, step: number, isAfterBad: boolean): Upgrade {
+function drawUpgrade({ is, one }: Chance, step: number): Upgrade {
   const isBad = step > 0 && is(0.35);
   // Without --wait, the command gives up before the hook does, and the next one would wait for that hook.
-  // An intended difference: a failed hook does not take back the failed version of an earlier command.
-  const isSlow = isBad && step === STEPS - 1 && is(0.7) && !isAfterBad;
+  const isSlow = isBad && step === STEPS - 1 && is(0.7);
   const tag = `${isSlow ? 'slow' : isBad ? 'bad' : 'v'}${step}`;
   const [namesTag, hasFile] = [isBad || is(0.5), is(0.4)];
   const more = [
@@ -100,11 +99,7 @@ function drawCommands(seed: number): Command[] {
     // After `rollback`, the same input leaves the pin, which is an intended difference.
     if (last !== undefined && 'flags' in last && chance.is(0.2)) commands.push(last);
     else
-      commands.push(
-        step > 1 && chance.is(0.25)
-          ? { backTo: chance.one(good) }
-          : drawUpgrade(chance, step, last !== undefined && 'flags' in last && last.isBad),
-      );
+      commands.push(step > 1 && chance.is(0.25) ? { backTo: chance.one(good) } : drawUpgrade(chance, step));
   }
   return commands;
 }
