@@ -3,26 +3,60 @@ import { commonStatus, leaseStatus, dataKey } from './fragments.ts';
 import { type KindDefinition, AGE, column, ofCondition, wideColumn } from './kind.ts';
 import { DEFAULTS } from './limits.ts';
 import type { KubeObject } from './object.ts';
-import { boolean, integer, object, objectName, optional, string, time } from './schema.ts';
+import { NAMESPACE_ENTRY } from './namespaceList.ts';
+import {
+  boolean,
+  integer,
+  type KeywordRule,
+  list,
+  object,
+  objectName,
+  optional,
+  string,
+  time,
+} from './schema.ts';
 
-const spec = object('How to connect to the cluster.', {
-  kubeconfig: optional(
-    object('If absent, this is the cluster that the controller runs on.', {
-      secretRef: object(
-        'The Secret that contains the kubeconfig. Exec and auth-provider plugins and references to files are not allowed in it.',
-        {
-          name: objectName('Name of the Secret, in the namespace of the Cluster.'),
-          key: optional(
-            dataKey('The key of the Secret that contains the kubeconfig.', DEFAULTS.kubeconfigKey),
-          ),
-        },
+const MAX_NAMESPACES = 1_000;
+
+const namespacesNeedKubeconfig: KeywordRule = {
+  rule: '!has(self.namespaces) || has(self.kubeconfig)',
+  message: 'namespaces needs kubeconfig: for the cluster of the controller, Releases need no clusterRef',
+  check: (self: { namespaces?: unknown; kubeconfig?: unknown }) =>
+    self.namespaces === undefined || self.kubeconfig !== undefined,
+};
+
+const spec = object(
+  'How to connect to the cluster.',
+  {
+    kubeconfig: optional(
+      object('If absent, this is the cluster that the controller runs on.', {
+        secretRef: object(
+          'The Secret that contains the kubeconfig. Exec and auth-provider plugins and references to files are not allowed in it.',
+          {
+            name: objectName('Name of the Secret, in the namespace of the Cluster.'),
+            key: optional(
+              dataKey('The key of the Secret that contains the kubeconfig.', DEFAULTS.kubeconfigKey),
+            ),
+          },
+        ),
+      }),
+    ),
+    namespaces: optional(
+      list(
+        'Other namespaces whose Releases may use this Cluster. Whoever may create namespaces can match a prefix.',
+        string('A name, or a prefix that ends in `*`.', 63, {
+          pattern: NAMESPACE_ENTRY,
+          expected: 'the name of a Namespace, or a prefix such as team-*',
+        }),
+        { maxItems: MAX_NAMESPACES },
       ),
-    }),
-  ),
-  paused: optional(
-    boolean('If true, all Releases on this cluster are suspended.', { documentedDefault: DEFAULTS.paused }),
-  ),
-});
+    ),
+    paused: optional(
+      boolean('If true, all Releases on this cluster are suspended.', { documentedDefault: DEFAULTS.paused }),
+    ),
+  },
+  { rules: [namespacesNeedKubeconfig] },
+);
 
 const status = object('Observed state of the cluster; written only by the controller.', {
   ...commonStatus,

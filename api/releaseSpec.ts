@@ -266,7 +266,7 @@ const rollbackNeedsDeadline: KeywordRule = {
 };
 
 const clusterRefImmutable: KeywordRule = {
-  rule: 'has(self.clusterRef) == has(oldSelf.clusterRef) && (!has(self.clusterRef) || self.clusterRef.name == oldSelf.clusterRef.name)',
+  rule: 'has(self.clusterRef) == has(oldSelf.clusterRef) && (!has(self.clusterRef) || self.clusterRef == oldSelf.clusterRef)',
   message: 'clusterRef is immutable: create a new Release for the other cluster and delete this one',
 };
 
@@ -277,7 +277,12 @@ export const releaseSpec = object(
     content: optional(content),
     clusterRef: optional(
       object('The cluster to apply to. Immutable. If absent: the cluster that the controller runs on.', {
-        name: objectName('Name of the Cluster, in the namespace of the Release.'),
+        name: objectName('Name of the Cluster.'),
+        namespace: optional(
+          namespaceName(
+            'Namespace of the Cluster, whose `spec.namespaces` must list that of the Release. Default: that of the Release.',
+          ),
+        ),
       }),
     ),
     serviceAccountName: optional(

@@ -477,6 +477,12 @@ export const releaseStatus = object('Observed state of the Release; written only
       fetchedAt: time('When.'),
       signer: optional(string('With `verify`: who has signed the revision.', MAX_SIGNER)),
       unverified: optional(unverified),
+      login: optional(
+        string(
+          'The shared login that it was fetched with: a Secret in the namespace of the controller.',
+          253,
+        ),
+      ),
       bases: optional(
         list(
           'The remote bases and files of its kustomization.',

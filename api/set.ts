@@ -40,6 +40,13 @@ const kinds = {
   list: optional(list('The elements themselves.', freeForm('An element.'), { maxItems: MAX_ELEMENTS })),
   clusters: optional(
     object('The Clusters in the namespace of the set, each with name, labels and annotations.', {
+      namespace: optional(
+        string(
+          'Instead, the Clusters of this namespace that list that of the set. Each then also has namespace.',
+          1024,
+          { minLength: 1 },
+        ),
+      ),
       selector: optional(labelSelector('Selects the Clusters. Default: all.')),
     }),
   ),

@@ -34,6 +34,8 @@ import { ServiceAccounts } from './run/serviceAccounts.ts';
 import type { Services } from './run/services.ts';
 import { Sets } from './sets/sets.ts';
 import { RemoteSources } from './source/remoteSources.ts';
+import { SharedLogins } from './source/sharedLogins.ts';
+import { mayShareLogin } from '../source/read/kinds.ts';
 import { SourceWatches } from './source/watches.ts';
 import { KnownInventories } from './store/inventory.ts';
 import { watchInventoryEdits } from './store/inventoryEdits.ts';
@@ -124,6 +126,7 @@ export class Controller {
       new Clusters(this.#services, {
         networks,
         defaultServiceAccount,
+        trustedNamespaces: options.sharedClusterNamespaces,
         shard,
         fence,
         observe: this.#observe,
@@ -252,11 +255,43 @@ export class Controller {
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),
+      sharedLogins: this.#base.command === undefined ? this.#addSharedLogins(readAgain).all : undefined,
       reports: manager.add(this.#reports(), remembering),
       sources: manager.add(new SourceWatches(home, { wake: readAgain, fault }), remembering),
       hookJobs: manager.add(new HookJobs(home.client, { wake, fault }), remembering),
       wakeups: manager.add(new Wakeups(wake, log), remembering),
     };
+  }
+
+  #addSharedLogins(readAgain: (key: string) => void): SharedLogins {
+    const { home, events, log } = this.#base;
+    const { shard, ownNamespace } = this.#options;
+    const logins = new SharedLogins(home.client, ownNamespace, {
+      change: (concerns) => {
+        for (const release of this.#releases.list())
+          if (
+            concerns(release.metadata.namespace ?? '') &&
+            mayShareLogin(release.spec) &&
+            holdsRelease(shard, release)
+          )
+            readAgain(storeKey(release));
+        this.#sets?.loginsChanged(concerns);
+      },
+      invalid: (secret, problem) => {
+        if (!holdsTheRest(shard)) return;
+        const message = `the shared login ${secret.metadata.name} is not used: ${problem}`;
+        log.warn(message);
+        events.record({
+          regarding: secret,
+          type: 'Warning',
+          reason: 'SharedLoginInvalid',
+          action: 'Read',
+          message,
+        });
+      },
+      fault: this.#fault,
+    });
+    return this.#manager.add(logins, running);
   }
 
   #others(inventories: Reflector<KubeObject>): Services['others'] {

@@ -12,6 +12,7 @@ import { servePushes } from './push/server.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
 import { SyncEndpoint } from './sync/endpoint.ts';
+import { problemOfCrds } from './crds.ts';
 import { createController } from './create.ts';
 import { RenderSandboxes } from './render/sandboxes.ts';
 import { Meter } from '../runtime/program/meter.ts';
@@ -64,6 +65,8 @@ async function run(options: Options, signal: AbortSignal): Promise<void> {
     sync: new SyncEndpoint({ client: new KubeClient(transport), log, now: () => performance.now() }),
     ...(apart.length === 0 ? { registry } : {}),
   });
+  const outdated = await problemOfCrds(new KubeClient(transport), log, signal);
+  if (outdated !== undefined) throw new Error(outdated);
   const pushes =
     options.pushes && (await servePushes(options.pushes, { client: new KubeClient(transport), log, signal }));
   log.info({ url: served.url, ...(options.shard.count === 1 ? {} : { shard: options.shard }) }, 'started');

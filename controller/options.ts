@@ -124,6 +124,8 @@ function isBelow(value: number, end: number): boolean {
 export interface Options extends ProgramOptions {
   /** Only reconciles Releases in this namespace, and only applies objects in it; undefined for all namespaces. */
   namespace: string | undefined;
+  /** Has the shared logins. */
+  ownNamespace: string;
 
   /** Where pushes are received, and the namespace of their Secret; undefined if they are not. */
   pushes: { listen: Address; namespace: string } | undefined;
@@ -144,6 +146,8 @@ export interface Options extends ProgramOptions {
 
   /** Where the API servers of Clusters may be. */
   clusterNetworks: AllowedNetworks;
+  /** Each Cluster of these namespaces gets the memory and time that otherwise all Clusters of a namespace share. */
+  sharedClusterNamespaces: ReadonlySet<string>;
   /** Where receivers of notifications may be. */
   receiverNetworks: AllowedNetworks;
   /** Where pods of the own cluster may serve their reports. */
@@ -176,6 +180,7 @@ const FLAGS = {
   'default-service-account': { type: 'string' },
   'act-as-controller': { type: 'boolean' },
   'remote-networks': { type: 'string' },
+  'shared-cluster-namespaces': { type: 'string' },
   'receiver-networks': { type: 'string' },
   'allow-loopback-clusters': { type: 'boolean' },
   'allow-loopback-sources': { type: 'boolean' },
@@ -220,6 +225,9 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
   --remote-networks CIDR[,CIDR…]
                        networks in which Clusters may be, and, without --receiver-networks, receivers of notifications
                        (default: all addresses except loopback and link-local ones)
+  --shared-cluster-namespaces NAME[,NAME…]
+                       each Cluster of these namespaces gets the share of memory and time that otherwise all Clusters
+                       of a namespace have together; name only namespaces in which no team can write
   --receiver-networks CIDR[,CIDR…]
                        networks in which receivers of notifications may be; 0.0.0.0/0,::/0 for all except loopback and
                        link-local addresses (default: those of --remote-networks)
@@ -268,6 +276,8 @@ export function parseOptions(args: string[]): Options | undefined {
     renderBudget,
     ...programOptions(values, 8080),
     namespace: namespaceOf(values.namespace),
+    ownNamespace,
+    sharedClusterNamespaces: sharedClusterNamespacesOf(values),
 
     pushes:
       pushListen === undefined
@@ -298,6 +308,15 @@ function namespaceOf(name: string | undefined): string | undefined {
   if (name !== undefined && !NAMESPACE_NAME.test(name))
     throw new UsageError(`--namespace ${name}: it takes the name of a namespace, for example apps`);
   return name;
+}
+
+/** @throws UsageError */
+function sharedClusterNamespacesOf({ 'shared-cluster-namespaces': given }: Values): Set<string> {
+  const names = given?.split(',') ?? [];
+  if (names.every((name) => NAMESPACE_NAME.test(name))) return new Set(names);
+  throw new UsageError(
+    `--shared-cluster-namespaces ${given ?? ''}: it takes namespaces separated by commas, for example clusters`,
+  );
 }
 
 /**

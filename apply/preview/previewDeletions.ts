@@ -1,4 +1,5 @@
 import pMap from 'p-map';
+import { clusterKey, clusterName } from '../../api/clusterRef.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
@@ -75,7 +76,9 @@ async function preview(
         ? `system:serviceaccount:${release.metadata.namespace ?? ''}:${release.spec.serviceAccountName ?? DEFAULTS.serviceAccountName}`
         : undefined,
     targetOf: (other: Release) =>
-      other.spec.clusterRef?.name === release.spec.clusterRef?.name ? cluster : undefined,
+      clusterName(other) === clusterName(release) || clusterKey(other) === clusterKey(release)
+        ? cluster
+        : undefined,
     signal,
   };
 

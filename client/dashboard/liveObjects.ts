@@ -1,4 +1,5 @@
 import pMap from 'p-map';
+import { clusterName } from '../../api/clusterRef.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { keyString } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
@@ -21,7 +22,7 @@ export async function liveObjectsOf(
   release: Release | undefined,
 ): Promise<LiveObjects | ActionResult> {
   if (release === undefined) return { ok: false, text: 'The Release does not exist any more.' };
-  const { name: cluster } = release.spec.clusterRef ?? {};
+  const cluster = clusterName(release);
   if (cluster !== undefined)
     return { ok: false, text: `They are on Cluster ${cluster}, which this page does not read.` };
   const entries = await readInventory(session, release);

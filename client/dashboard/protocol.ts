@@ -234,6 +234,8 @@ export interface ReleasePage extends Detail {
   revision: string;
   revisionAt?: string;
   signature?: string;
+  /** The shared login of its source. */
+  login?: string;
   /** The person may not read the stored versions. */
   lacksSecrets?: boolean;
   waves: WaveLine[];

@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import { limitText } from '../../api/duration.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
 import { withPods } from '../why/readWhy.ts';
@@ -52,14 +53,17 @@ export async function releaseView(
     hidingFor(watched.session, release),
   ]);
   const report = whyReport(release, inventory, now);
-  const { name: cluster } = release.spec.clusterRef ?? {};
+  const cluster = clusterName(release);
   const [looked, objectsOf] = await Promise.all([
     cluster === undefined
       ? withPods(watched.session, report, { logs: true, hide })
       : elsewhere(report, cluster),
     readWaveObjects(watched.session, release, 'unreadable' in inventory ? [] : inventory, hide),
   ]);
-  const flags = cluster === undefined ? watched.session.kubectlFlags : [`--context=CONTEXT_OF_${cluster}`];
+  const flags =
+    cluster === undefined
+      ? watched.session.kubectlFlags
+      : [`--context=CONTEXT_OF_${cluster.replace('/', '_')}`];
   const { source } = release.status ?? {};
   const then = nextLimit(report)?.outcome;
   return {
@@ -74,6 +78,7 @@ export async function releaseView(
     history: historyOf(release),
     ...(hasSecrets ? comparedIn(release) : { lacksSecrets: true }),
     ...signatureIn(signatureOf(release)),
+    ...defined({ login: source?.login }),
     causes: rollbackCauses(release).slice(0, -1).slice(0, CAUSES),
     edits: (release.status?.allowedDrift ?? []).map(editLine),
     ...(member !== undefined && { member }),

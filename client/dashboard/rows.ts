@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
@@ -51,7 +52,7 @@ export function releaseRow(release: Release, inventory: InventoryView | undefine
     version: versionText(release),
     source: printable(sourceText(release.spec.source)),
     ...(editedUntil !== undefined && { editedUntil }),
-    place: { cluster: release.spec.clusterRef?.name ?? '', wave: readWaveStrategy(release).wave },
+    place: { cluster: clusterName(release) ?? '', wave: readWaveStrategy(release).wave },
     ...(readiness.since === undefined ? {} : { since: readiness.since }),
     ...(until === undefined
       ? {}

@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { keyString, type ObjectKey } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
@@ -93,7 +94,7 @@ export async function podLines(
   key: ObjectKey,
 ): Promise<Pods> {
   if (release === undefined) return { unreadable: 'the Release does not exist any more' };
-  const { name: cluster } = release.spec.clusterRef ?? {};
+  const cluster = clusterName(release);
   if (cluster !== undefined)
     return { unreadable: `they are on Cluster ${cluster}, which this page does not read` };
   try {

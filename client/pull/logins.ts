@@ -4,6 +4,8 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { dockerConfigFor } from '../../source/registry/dockerLogin.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
+import type { FetchSession } from '../render/fetchContent.ts';
+import { gitLoginFor } from '../render/ownLogin.ts';
 import type { Git } from './git.ts';
 
 /** Puts the user's own logins in place of the Secrets that sources name. Each is only sent to the host that it is for. */
@@ -13,7 +15,7 @@ export class Logins {
   readonly #secrets = new Map<string, Promise<Record<string, string> | undefined>>();
 
   /** Stands in for the cluster: it has these Secrets, and nothing else. */
-  readonly client = {
+  readonly #client = {
     get: async (_: unknown, { name }: { name: string }): Promise<object> => {
       const values = await this.#secrets.get(name);
       if (values === undefined) throw new SourceError('its source is in the cluster');
@@ -25,6 +27,10 @@ export class Logins {
   constructor(git: Git, env: NodeJS.ProcessEnv) {
     this.#git = git;
     this.#env = env;
+  }
+
+  get session(): FetchSession {
+    return { client: this.#client, kubectlFlags: [], opened: { env: this.#env } };
   }
 
   /** Replaces the `secretRef` beside a URL, or removes it if the user has no login. */
@@ -49,19 +55,12 @@ export class Logins {
     return ((await login) === undefined ? others : { ...others, secretRef: { name } }) as T;
   }
 
-  async #loginFor({ protocol, host }: URL): Promise<Record<string, string> | undefined> {
+  async #loginFor(url: URL): Promise<Record<string, string> | undefined> {
+    const { protocol, host } = url;
     if (protocol === 'oci:')
       return await dockerConfigFor(host, this.#env).catch((error: unknown) => {
         throw error instanceof RegistryError ? new SourceError(error.message, { cause: error }) : error;
       });
-    if (protocol !== 'https:') return undefined;
-    // git fails if it has none.
-    const answer = await this.#git
-      .run(['credential', 'fill'], `protocol=https\nhost=${host}\n\n`)
-      .catch(() => '');
-    const [username, password] = ['username', 'password'].map(
-      (key) => new RegExp(`^${key}=(.*)$`, 'm').exec(answer)?.[1],
-    );
-    return username === undefined || password === undefined ? undefined : { username, password };
+    return await gitLoginFor(url, this.#git);
   }
 }

@@ -70,7 +70,7 @@ async function fetchRest(
     source,
     content: values === undefined ? content : { ...content, helm },
   });
-  const session = { client: logins.client, kubectlFlags: [] };
+  const { session } = logins;
   const fetched = await fetchContent(session, { ...given, spec: { ...given.spec, ...fetching } }, own);
   const { spec } = fetched.release;
   return {

@@ -21,14 +21,15 @@ export async function releasesOf(
   ]);
   const [problem] = (await reviewSchema(set)).problems;
   if (problem !== undefined) throw new ExpansionError(problem);
-  const { namespace = '' } = set.metadata;
-  const own = clusters.filter(({ metadata }) => metadata.namespace === namespace);
   const trees = new Map<Fetched, SourceTree>();
   const withLogins = { ...set, spec: { ...set.spec, generators: await logins.in(set.spec.generators) } };
-  const { generated } = await withDownloads({ client: logins.client, kubectlFlags: [] }, (downloads) => {
+  const { generated } = await withDownloads(logins.session, (downloads) => {
     const reader: Parameters<typeof generate>[1] = {
       ...downloads,
-      clusters: () => (own.length > 0 ? Promise.resolve(own) : clustersIn(namespace)),
+      clusters: async (namespace) => {
+        const own = clusters.filter(({ metadata }) => metadata.namespace === namespace);
+        return own.length > 0 ? own : await clustersIn(namespace);
+      },
       survey: (source, question) => {
         const tree = trees.get(source);
         return tree === undefined ? survey(source, question) : answerTo(tree, question);

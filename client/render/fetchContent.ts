@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { asType } from '../../engine/source/contentType.ts';
-import type { Files } from '../../engine/source/fetched.ts';
+import { type Files, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { sourceInputs } from '../../engine/waves/inputs.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
-import { type Fetcher, fetchWhole } from '../../source/pipeline/fetch.ts';
+import { type Downloader, type Fetcher, fetchWhole } from '../../source/pipeline/fetch.ts';
 import type { RemoteContent } from '../../source/remote/remote.ts';
 import type { Content } from './manifests.ts';
 import type { Session } from '../session/session.ts';
@@ -18,16 +18,29 @@ import { ownKeys } from './ownKeys.ts';
 
 const TIMEOUT_MS = 90_000;
 
+/** What a fetch needs of a session. */
+export type FetchSession = Pick<
+  Session,
+  'client' | 'kubectlFlags' | 'tokenFlag' | 'confined' | 'sharedLogins'
+> & {
+  opened?: { env: NodeJS.ProcessEnv };
+};
+
 /**
  * Fetches what a Release is rendered from, as the controller does, but from where the user is.
  * @param local files in place of its source
  * @throws SourceError, RenderError
  */
 export async function fetchContent(
-  session: Pick<Session, 'client' | 'kubectlFlags' | 'tokenFlag' | 'confined'>,
+  session: FetchSession,
   release: Release,
   local?: SourceFile[],
 ): Promise<Content> {
+  const { login } = release.status?.source ?? {};
+  if (session.confined !== undefined && login !== undefined && local === undefined)
+    throw new SourceError(
+      `it needs the shared login ${login}, which the dashboard may not read: use kubectl convoy release diff, with a login of your own`,
+    );
   return await withDownloads(session, async (downloads) => {
     const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
     const fetcher: Fetcher = {
@@ -77,13 +90,8 @@ export async function fetchContent(
 
 /** Runs `use` with a way to download sources, whose files are removed afterwards. */
 export async function withDownloads<T>(
-  {
-    client,
-    kubectlFlags,
-    tokenFlag,
-    confined,
-  }: Pick<Session, 'client' | 'kubectlFlags' | 'tokenFlag' | 'confined'>,
-  use: (downloads: Pick<Fetcher, 'client' | 'download' | 'search'>) => Promise<T>,
+  { client, kubectlFlags, tokenFlag, confined, sharedLogins, opened }: FetchSession,
+  use: (downloads: Downloader) => Promise<T>,
 ): Promise<T> {
   let root: Promise<string> | undefined;
 
@@ -91,6 +99,11 @@ export async function withDownloads<T>(
   try {
     return await use({
       client,
+      sharedLogins,
+      ownLogin:
+        confined === undefined && opened !== undefined
+          ? async (type, url) => await (await import('./ownLogin.ts')).ownLogin(type, url, opened.env)
+          : undefined,
       download: async (remote) => {
         const known = downloaded.get(remote.id);
         if (known !== undefined) return known;

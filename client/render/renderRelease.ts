@@ -191,7 +191,7 @@ async function refuseUnknown(discovery: Discovery, result: RenderResult): Promis
 }
 
 /** The same error that the status of the Release would report, and the right that you lack, if that is the reason. */
-async function explained<T>({ metadata }: Release, reading: Promise<T>): Promise<T> {
+async function explained<T>({ metadata, status }: Release, reading: Promise<T>): Promise<T> {
   try {
     return await reading;
   } catch (error) {
@@ -201,10 +201,16 @@ async function explained<T>({ metadata }: Release, reading: Promise<T>): Promise
       why: [error.message],
       hints: [
         right === undefined
-          ? 'a sync would fail with SourceFailed and leave everything as it is'
+          ? ifUnread(status?.source?.login)
           : `ask for the right to ${rightText(right)}: the render is made from it`,
       ],
       cause: error,
     });
   }
+}
+
+function ifUnread(sharedLogin: string | undefined): string {
+  return sharedLogin === undefined
+    ? 'a sync would fail with SourceFailed and leave everything as it is'
+    : `a sync has the shared login ${sharedLogin}, and commands have only yours: log in with git or helm, or name a checkout with -f`;
 }

@@ -1,4 +1,5 @@
 import { firstLines } from '../../api/text.ts';
+import type { SharedLogin } from '../../engine/source/sharedLogin.ts';
 import { KubeClient } from '../../kube/client.ts';
 import { contextConnection } from '../../kube/config/contextConnection.ts';
 import { kubeconfigFiles } from '../../kube/config/files.ts';
@@ -184,6 +185,8 @@ export interface Session {
   opened: Opened;
   /** Set on a server that acts for others. Then none of its own keys and logins are used. */
   confined?: Confinement;
+  /** Set by a command for administrators, who may read them. */
+  sharedLogins?: () => Promise<readonly SharedLogin[]>;
 }
 
 /** Where the servers may be that a Release names. */

@@ -1,3 +1,4 @@
+import { clusterAt, clusterName, isHomeCluster, usesSharedCluster } from '../../api/clusterRef.ts';
 import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import { findKubeconfig, KubeconfigError, readKubeconfig } from '../../apply/cluster/kubeconfig.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
@@ -23,50 +24,44 @@ export async function withTarget<T>(
   release: Release,
   use: (target: Session) => Promise<T>,
 ): Promise<T> {
-  const cluster = await otherCluster(session, release);
-  if (cluster === undefined) return await use(session);
+  const at = clusterAt(release);
+  if (at === undefined) return await use(session);
+  const read = (): Promise<Cluster> => session.client.get<Cluster>(RESOURCES.Cluster, at);
+  // A team has no right to read a shared Cluster, which is never the cluster of the controller.
+  const own = usesSharedCluster(release) ? undefined : await read();
+  if (own !== undefined && isHomeCluster(own)) return await use(session);
   const { options, env } = session.opened;
   const { targetContext } = options;
   if (targetContext === undefined)
     return await withConnection(
-      await connectionTo(session, release, cluster),
+      await connectionTo(session, release, async () => own ?? (await read())),
       { env, options: { ...options, networks: session.confined?.clusters } },
       use,
     );
   return await withSession(inContext(options, targetContext), env, use);
 }
 
-/** The Cluster that the Release is applied to; undefined if it is the cluster of the Release itself. */
-async function otherCluster({ client }: Session, { metadata, spec }: Release): Promise<Cluster | undefined> {
-  const { clusterRef } = spec;
-  if (clusterRef === undefined) return undefined;
-  const at = { namespace: metadata.namespace ?? '', name: clusterRef.name };
-  const cluster = await client.get<Cluster>(RESOURCES.Cluster, at);
-  return cluster.spec?.kubeconfig === undefined ? undefined : cluster;
-}
-
 /** The connection of the controller, as the ServiceAccount that the Release acts as. */
 async function connectionTo(
   { client }: Session,
   release: Release,
-  cluster: Cluster,
+  read: () => Promise<Cluster>,
 ): Promise<ConnectionConfig> {
   try {
-    const config = await readKubeconfig(await findKubeconfig(client, cluster));
+    const config = await readKubeconfig(await findKubeconfig(client, await read()));
     return { ...config, impersonate: { user: serviceAccountUser(release) } };
   } catch (error) {
     const right = missingRight(error);
     if (right === undefined && !(error instanceof KubeconfigError)) throw error;
     const why = right === undefined ? (error as Error).message : `you may not ${rightText(right)}`;
+    const mayAsk = right !== undefined && !usesSharedCluster(release);
     throw new TargetUnreachable(
-      `the objects of ${release.metadata.name} are on Cluster ${cluster.metadata.name}, which cannot be reached`,
+      `the objects of ${release.metadata.name} are on Cluster ${clusterName(release) ?? ''}, which cannot be reached`,
       {
         why: [why],
         hints: [
-          ...(right === undefined
-            ? []
-            : ['ask for that right: the Secret has the kubeconfig of the cluster']),
-          'or select a context of your own kubeconfig that leads there: --target-context NAME',
+          ...(mayAsk ? ['ask for that right: the Secret has the kubeconfig of the cluster'] : []),
+          `${mayAsk ? 'or ' : ''}select a context of your own kubeconfig that leads there: --target-context NAME`,
         ],
         cause: error,
       },

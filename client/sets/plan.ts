@@ -8,10 +8,10 @@ import { digestOf, written } from '../../engine/revisions/revision.ts';
 import { ExpansionError } from '../../engine/sets/errors.ts';
 import { KubeClient } from '../../kube/client.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
-import { expandSet, generate, type SetReader } from '../../source/sets/expandSet.ts';
+import { clustersIn, expandSet, generate, type SetReader } from '../../source/sets/expandSet.ts';
 import { survey } from '../../source/survey/survey.ts';
 import { CliProblem } from '../base/problem.ts';
-import { withDownloads } from '../render/fetchContent.ts';
+import { type FetchSession, withDownloads } from '../render/fetchContent.ts';
 import type { Session } from '../session/session.ts';
 import { wavesOfSet } from './waves.ts';
 import { accountFor } from '../../engine/sets/firstWave.ts';
@@ -34,8 +34,7 @@ export interface SetPlan {
 export async function planSet(session: Session, set: ReleaseSet): Promise<SetPlan> {
   const { client } = session;
   const { namespace = '' } = set.metadata;
-  const clusters = async (): Promise<Cluster[]> =>
-    (await client.listAll<Cluster>(RESOURCES.Cluster, { namespace })).items;
+  const clusters = (where: string): Promise<Cluster[]> => clustersIn(where, client);
   const latest = await withReader(session, set, clusters, (reader) => expandSet(set, reader));
   const { items } = await client.listAll<Release>(RESOURCES.Release, { namespace });
   const releases = new Map(items.map((release) => [release.metadata.name, release]));
@@ -91,7 +90,7 @@ export async function expandOffline(set: ReleaseSet, clusters: readonly Cluster[
 
 /** The Releases of a set for these Clusters; their sources are not pinned. @throws CliProblem */
 export async function expandWith(
-  session: Pick<Session, 'client' | 'kubectlFlags'>,
+  session: FetchSession,
   set: ReleaseSet,
   clusters: readonly Cluster[],
 ): Promise<Release[]> {

@@ -1,6 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
+import { admits, clusterKey, clusterName, isHomeCluster, usesSharedCluster } from '../../api/clusterRef.ts';
 import { type Cluster, CONTACT_EVERY_MS } from '../../api/cluster.ts';
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
+import { DEFAULTS } from '../../api/limits.ts';
+import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { type ControllerShard, holdsCluster } from '../../engine/shards/shard.ts';
@@ -67,7 +71,9 @@ export class Clusters {
       onAdd: changed,
       onUpdate: (cluster, before) => {
         if (concerns(cluster, before)) changed(cluster);
-        if (cluster.spec?.paused !== before.spec?.paused) this.#wake(storeKey(cluster));
+        const isOtherList = !isDeepStrictEqual(cluster.spec?.namespaces, before.spec?.namespaces);
+        if (isOtherList) this.#stopServing(cluster);
+        if (isOtherList || cluster.spec?.paused !== before.spec?.paused) this.#wake(storeKey(cluster));
       },
       onDelete: changed,
     });
@@ -99,39 +105,61 @@ export class Clusters {
    * Records which Cluster a Release is on. Includes Releases of other shards, since their Clusters may share a Secret.
    * @param release `namespace/name`
    */
-  learn(release: string, { metadata, spec }: Release): void {
-    if (spec.clusterRef === undefined) return;
-    const cluster = storeKey({ ...metadata, name: spec.clusterRef.name });
-    if (this.#users.usersOf(cluster).has(release)) return;
+  learn(release: string, object: Release): void {
+    const cluster = clusterKey(object);
+    if (cluster === undefined || this.#users.usersOf(cluster).has(release)) return;
     this.#users.forget(release);
     this.#users.add(release, cluster);
     this.#loop.add(cluster);
   }
 
-  /** Calls `changed` with each Cluster that is created or deleted, or gets other labels or annotations. */
+  /** Calls `changed` with each Cluster that is created or deleted, and before and after it gets other labels, annotations or namespaces. */
   onLabels(changed: (cluster: Cluster) => void): void {
-    const marks = ({ metadata }: Cluster): string => JSON.stringify([metadata.labels, metadata.annotations]);
+    const marks = ({ metadata, spec }: Cluster): string =>
+      JSON.stringify([metadata.labels, metadata.annotations, spec?.namespaces]);
     const onUpdate = (cluster: Cluster, before: Cluster): void => {
-      if (marks(cluster) !== marks(before)) changed(cluster);
+      if (marks(cluster) !== marks(before)) [before, cluster].forEach(changed);
     };
     this.#clusters.addHandler({ onAdd: changed, onUpdate, onDelete: changed });
   }
 
   /** What watches the objects of a Release; undefined if its cluster is not connected. */
   observerOf(release: string): Services['observer'] | undefined {
-    const [cluster] = this.#users.usedBy(release);
-    const isRemote = this.#clusters.get(cluster ?? '')?.spec?.kubeconfig !== undefined;
-    return (isRemote ? this.#links.get(cluster ?? '')?.connection?.services : this.#home)?.observer;
+    const [key = ''] = this.#users.usedBy(release);
+    const cluster = this.#clusters.get(key);
+    if (cluster !== undefined && !admits(cluster, namespaceIn(release))) return undefined;
+    const isRemote = cluster !== undefined && !isHomeCluster(cluster);
+    return (isRemote ? this.#links.get(key)?.connection?.services : this.#home)?.observer;
   }
 
   /** Forgets a deleted Release. */
   forget(release: string): void {
     const [cluster] = this.#users.forget(release);
     if (cluster === undefined) return;
+    this.#unwatch(release, cluster);
+    this.#loop.add(cluster);
+  }
+
+  #unwatch(release: string, cluster: string): void {
     const { observer, hookJobs } = this.#links.get(cluster)?.connection?.services ?? {};
     observer?.forget(release);
     hookJobs?.forget(release);
-    this.#loop.add(cluster);
+  }
+
+  /** A namespace that has left the list learns nothing more about the cluster. */
+  #stopServing(cluster: Cluster): void {
+    for (const release of this.#users.usersOf(storeKey(cluster))) {
+      if (admits(cluster, namespaceIn(release))) continue;
+      this.#unwatch(release, storeKey(cluster));
+      this.#home.reports.forget(release);
+    }
+  }
+
+  /** Those that name it without being listed do not count, and so cannot hold it. */
+  #countUsers(cluster: Cluster): number {
+    return [...this.#users.usersOf(storeKey(cluster))].filter((release) =>
+      admits(cluster, namespaceIn(release)),
+    ).length;
   }
 
   /**
@@ -146,7 +174,7 @@ export class Clusters {
       return false;
     }
     const cluster = this.#clusterOf(release);
-    if (cluster?.spec?.kubeconfig === undefined) return true;
+    if (cluster === undefined || isHomeCluster(cluster)) return true;
     const { lastProbe, isHeld } = this.#linkOf(storeKey(cluster));
     const isGoing = cluster.metadata.deletionTimestamp !== undefined;
     return lastProbe !== undefined && (isHeld || isGoing || lastProbe.reason !== 'Connected');
@@ -169,16 +197,22 @@ export class Clusters {
    * @throws ClusterGone if the Cluster does not exist
    */
   of(release: Release): Services {
-    return actingFor(release, this.#connected(release), this.#defaultServiceAccount);
+    const services = this.#connected(release);
+    const acting = actingFor(release, services, this.#defaultServiceAccount);
+    if (acting.actsAs !== undefined || !usesSharedCluster(release)) return acting;
+    // `--act-as-controller` does not hand out the user of a shared Cluster.
+    return {
+      ...actingFor(release, services, DEFAULTS.serviceAccountName),
+      sourceReader: acting.sourceReader,
+    };
   }
 
   /** See Others.targetOf. Two Clusters are the same if this controller reaches both at one address. */
   targetOf(release: Release): string {
-    const { clusterRef } = release.spec;
+    const key = clusterKey(release);
     const cluster = this.#clusterOf(release);
-    if (clusterRef === undefined || (cluster !== undefined && cluster.spec?.kubeconfig === undefined))
-      return HOME;
-    const key = storeKey({ ...release.metadata, name: clusterRef.name });
+    if (key === undefined || (cluster !== undefined && isHomeCluster(cluster))) return HOME;
+    if (cluster === undefined) return clusterOf(release);
     return this.#links.get(key)?.connection?.server ?? key;
   }
 
@@ -186,24 +220,31 @@ export class Clusters {
     const { clusterRef } = release.spec;
     if (clusterRef === undefined) return this.#home;
     const cluster = this.#clusterOf(release);
-    if (cluster === undefined)
-      throw new ClusterGone(
-        `Cluster ${clusterRef.name} does not exist in namespace ${release.metadata.namespace ?? ''}`,
-      );
-    if (cluster.spec?.kubeconfig === undefined) return this.#home;
+    if (cluster === undefined) throw this.#notUsable(release);
+    if (isHomeCluster(cluster)) return this.#home;
     const link = this.#linkOf(storeKey(cluster));
     if (link.lastProbe?.reason === 'Connected' && link.connection !== undefined)
       return link.connection.services;
     const found = link.lastProbe;
     const why =
       found === undefined || found.reason === 'Connected' ? 'the connection is not ready yet' : found.message;
-    const message = `Cluster ${clusterRef.name}: ${why}`;
-    throw new Halt(message, { reason: 'ClusterUnavailable', stage: 'Cluster', resume: 'event' });
+    throw new ClusterUnavailable(`Cluster ${clusterName(release) ?? ''}: ${why}`);
   }
 
-  #clusterOf({ metadata, spec }: Release): Cluster | undefined {
-    if (spec.clusterRef === undefined) return undefined;
-    return this.#clusters.get(storeKey({ ...metadata, name: spec.clusterRef.name }));
+  /** Teams do not learn which Clusters exist. But one that does keeps their objects, so their deletion has to wait. */
+  #notUsable(release: Release): Halt {
+    const [name = '', namespace = ''] = [clusterName(release), release.metadata.namespace];
+    const message = usesSharedCluster(release)
+      ? `Cluster ${name} does not exist, or its spec.namespaces does not list ${namespace}`
+      : `Cluster ${name} does not exist in namespace ${namespace}`;
+    const exists = this.#clusters.get(clusterKey(release) ?? '') !== undefined;
+    return exists ? new ClusterUnavailable(message) : new ClusterGone(message);
+  }
+
+  /** Undefined also if the Release may not use it. */
+  #clusterOf(release: Release): Cluster | undefined {
+    const cluster = this.#clusters.get(clusterKey(release) ?? '');
+    return cluster !== undefined && admits(cluster, release.metadata.namespace ?? '') ? cluster : undefined;
   }
 
   /** Releases that wait for their Cluster would keep their last status, so they report that it is unavailable. */
@@ -222,7 +263,7 @@ export class Clusters {
     const { client } = this.#home.home;
     const key = storeKey(cluster);
     const link = this.#linkOf(key);
-    const releases = this.#users.usersOf(key).size;
+    const releases = this.#countUsers(cluster);
     let found: ProbeResult;
     let isHeld = false;
     try {
@@ -233,7 +274,7 @@ export class Clusters {
         await releaseCluster(client, cluster, this.#sharesSecret(cluster) ? undefined : secret);
       else cluster = await holdCluster(client, cluster, secret);
       isHeld = releases > 0;
-      found = await this.#connector.probe(link, kubeconfig, signal);
+      found = await this.#connector.probe(link, cluster, kubeconfig, signal);
     } catch (error) {
       // An existing connection is kept.
       if (!isForbidden(error) || link.lastProbe?.reason === 'Connected') throw error;
@@ -333,18 +374,25 @@ export class Clusters {
       .some(
         (other) =>
           storeKey(other) !== storeKey(cluster) &&
-          this.#users.usersOf(storeKey(other)).size > 0 &&
           other.metadata.namespace === cluster.metadata.namespace &&
-          other.spec?.kubeconfig?.secretRef.name === secret,
+          other.spec?.kubeconfig?.secretRef.name === secret &&
+          this.#countUsers(other) > 0,
       );
   }
 }
 
-/** The Cluster does not exist, so nothing that was applied there can be reached. */
-export class ClusterGone extends Halt {
+class ClusterUnavailable extends Halt {
   constructor(message: string) {
     super(message, { reason: 'ClusterUnavailable', stage: 'Cluster', resume: 'event' });
   }
+}
+
+/** The Cluster does not exist, so nothing that was applied there can be reached. */
+export class ClusterGone extends ClusterUnavailable {}
+
+/** @param release `namespace/name` */
+function namespaceIn(release: string): string {
+  return release.slice(0, release.indexOf('/'));
 }
 
 /** False if only the status has changed, which Convoy itself writes. */

@@ -1,3 +1,4 @@
+import type { Cluster } from '../../api/cluster.ts';
 import type { ClusterReason } from '../../api/conditions.ts';
 import {
   type ClusterKubeconfig,
@@ -30,6 +31,8 @@ export const USER_AGENT = `convoy/${packageJson.version} (controller)`;
 export interface ConnectorOptions {
   /** Where the API servers may be. */
   networks: AllowedNetworks;
+  /** See Options.sharedClusterNamespaces. */
+  trustedNamespaces: ReadonlySet<string>;
   /** Blocks writes to other clusters, too, when this process is no longer the leader. */
   fence: Fence;
   observe: (target: TargetCluster, onFault: (fault: ReflectorFault) => void) => Observer;
@@ -43,7 +46,7 @@ export class Connector {
   readonly #options: ConnectorOptions;
   readonly #onDoubt: (link: ClusterConnection) => void;
   readonly #room = new ObjectRoom();
-  /** By namespace. */
+  /** By `#sharerOf`. */
   readonly #shares = new Map<string, AnswerShare>();
 
   /** @param onDoubt called at a sign that a cluster is down, or no longer accepts its credentials */
@@ -59,6 +62,7 @@ export class Connector {
    */
   async probe(
     link: ClusterConnection,
+    cluster: Cluster,
     kubeconfig: ClusterKubeconfig | NotConnected | undefined,
     signal: AbortSignal,
   ): Promise<ProbeResult> {
@@ -72,7 +76,7 @@ export class Connector {
     }
     if (link.connection?.text !== kubeconfig.text) {
       await link.disconnect();
-      const refusal = await this.#connect(link, kubeconfig);
+      const refusal = await this.#connect(link, kubeconfig, this.#sharerOf(cluster));
       if (refusal !== undefined) return refusal;
     }
     return link.connection === undefined
@@ -80,14 +84,23 @@ export class Connector {
       : await probe(link.connection, signal, kubeconfig.secret.metadata.name);
   }
 
-  async #connect(link: ClusterConnection, kubeconfig: ClusterKubeconfig): Promise<NotConnected | undefined> {
+  /** Who gets a share of memory and time. A team must not multiply its share by creating Clusters. */
+  #sharerOf({ metadata: { namespace = '', name } }: Cluster): string {
+    return this.#options.trustedNamespaces.has(namespace) ? `${namespace}/${name}` : namespace;
+  }
+
+  async #connect(
+    link: ClusterConnection,
+    kubeconfig: ClusterKubeconfig,
+    sharer: string,
+  ): Promise<NotConnected | undefined> {
     const { name, namespace = '' } = kubeconfig.secret.metadata;
     try {
       const config = await readKubeconfig(kubeconfig);
       const connected = connect(config, {
         userAgent: USER_AGENT,
         networks: this.#options.networks,
-        share: this.#shares.getOrInsertComputed(namespace, () => new AnswerShare()),
+        share: this.#shares.getOrInsertComputed(sharer, () => new AnswerShare()),
         hooks: {
           answered: (verb, status, ms) => {
             this.#home.metrics.api.answered?.(verb, status, ms);
@@ -95,7 +108,7 @@ export class Connector {
           },
         },
       });
-      const transport = this.#options.fence.around(this.#room.around(connected, namespace));
+      const transport = this.#options.fence.around(this.#room.around(connected, sharer));
       const client = new KubeClient(transport);
       const target = {
         name: `${namespace}/${name}`,

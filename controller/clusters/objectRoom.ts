@@ -22,7 +22,7 @@ export class ObjectRoom {
     this.#share = Math.floor((heapBytes * PART) / PER_OBJECT / 4);
   }
 
-  /** Returns a transport that fails when the clusters of the namespace have sent too many objects. */
+  /** Returns a transport that fails when the clusters of the namespace have sent too many objects. @param namespace or `namespace/name` of a Cluster with a share of its own */
   around(transport: Transport, namespace: string): Transport {
     const counts = new Map<string, number>();
     let watches = 0;
@@ -87,7 +87,13 @@ function idOf({ path, query = {} }: ApiRequest): string {
 }
 
 function tooMany(namespace: string, share: number): ProtocolError {
+  const [who, more] = namespace.includes('/')
+    ? [`Cluster ${namespace} has`, '']
+    : [
+        `the clusters of namespace ${namespace} have`,
+        ', or, if no team can write there, name it in --shared-cluster-namespaces',
+      ];
   return new ProtocolError(
-    `the clusters of namespace ${namespace} have more than ${share} objects, for which Convoy has no memory: raise the memory limit of the controller`,
+    `${who} more than ${share} objects, for which Convoy has no memory: raise the memory limit of the controller${more}`,
   );
 }

@@ -7,6 +7,7 @@ import type { EventRecorder } from '../../kube/events.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Log } from '../../runtime/program/log.ts';
+import type { Logins } from '../../source/read/secretOf.ts';
 import type { Metrics } from '../base/metrics.ts';
 import type { Wakeups } from '../base/wakeups.ts';
 import type { RuleCatalogue } from '../health/ruleCatalogue.ts';
@@ -70,6 +71,8 @@ export interface Services {
   reports: Reports;
   sources: SourceWatches;
   remoteSources: RemoteSources;
+  /** A command has none. */
+  sharedLogins: Logins['sharedLogins'];
   wakeups: Wakeups;
   /** The Jobs of running hooks on `target`. */
   hookJobs: HookJobs;

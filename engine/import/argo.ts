@@ -4,6 +4,7 @@ import { PRUNE_WITH_GRACE } from '../objects/advisedGrace.ts';
 import { APPLICATIONS, argoContent, partName, partsOf } from './argoSource.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
+  createNamespaceStep,
   deleteStep,
   patchStep,
   releaseWith,
@@ -129,12 +130,6 @@ export function importSource(from: Foreign, around: Surroundings, part: number):
     ],
   };
   return { from, release, findings, steps, standIns };
-}
-
-/** The namespace of a destination need not exist on the cluster of the Release. */
-function createNamespaceStep(name: string): CommandWords {
-  const manifest = ['kubectl', 'create', 'namespace', name, '--dry-run=client', '-o', 'yaml'];
-  return [...manifest, '|', 'kubectl', 'apply', '-f', '-'];
 }
 
 /** An ApplicationSet would make a deleted Application again. */

@@ -10,7 +10,7 @@ import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
 import { withoutRelease, type Foreign, type Imported, type Surroundings } from './imported.ts';
 import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
-import { addGitLogins } from './gitLogins.ts';
+import { addLogins } from './argoLogins.ts';
 import { subscriptionsOf } from './subscriptions.ts';
 import { firstLines } from '../../api/text.ts';
 
@@ -88,9 +88,9 @@ export function importAll(around: Surroundings): Imported[] {
       : withoutSecrets(one, around.showsSecrets === true);
   });
   relate(all, around.all);
+  addLogins(all, around.all);
   const senders = around.all.filter(({ object }) => object.kind === 'Alert' || object.kind === 'AppProject');
   for (const one of all) {
-    addGitLogins(one, around.all);
     if ((one.release ?? one.made) !== undefined) one.findings.push(...subscriptionsOf(one.from, senders));
   }
   const idOf = ({

@@ -4,6 +4,7 @@ import type { KubeObject, ObjectKey, ObjectMeta } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
 import { isMap } from '../objects/value.ts';
 import { EXACT_VERSION } from '../source/place.ts';
+import type { SharedLogin } from '../source/sharedLogin.ts';
 import type { Finding } from './fields.ts';
 
 /** An object of another tool. */
@@ -76,6 +77,8 @@ export type CommandWords = readonly string[];
 
 /** One application of another tool as a Release. */
 export interface Imported {
+  /** The shared logins that its steps create. */
+  sharedLogins?: Pick<SharedLogin, 'name' | 'type' | 'url'>[];
   from: Foreign;
   /** Undefined if it cannot be one; then the findings say why. */
   release: Release | undefined;
@@ -199,4 +202,10 @@ export function copySecretsStep(which: readonly string[], from: string, to: stri
     ...['kubectl', 'patch', '--local', '-f', '-', '--type', 'merge', '-p', moved, '-o', 'json', '|'],
     ...['kubectl', 'create', '-f', '-'],
   ];
+}
+
+/** It may exist already. */
+export function createNamespaceStep(name: string): CommandWords {
+  const manifest = ['kubectl', 'create', 'namespace', name, '--dry-run=client', '-o', 'yaml'];
+  return [...manifest, '|', 'kubectl', 'apply', '-f', '-'];
 }

@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
@@ -11,7 +12,7 @@ const MAX_TWINS = 20;
 /** Objects only move within one account on one cluster. */
 export function homeOf({ metadata, spec }: Release, fleet: ReleaseSet['spec']['fleet']): string {
   return JSON.stringify([
-    spec.clusterRef?.name,
+    clusterName({ metadata, spec }),
     metadata.labels?.[fleet?.accountLabel ?? FLEET_DEFAULTS.accountLabel],
   ]);
 }
@@ -21,7 +22,9 @@ export function siteOf(
   { metadata, spec }: Release,
   { accountLabel = FLEET_DEFAULTS.accountLabel }: { accountLabel?: string },
 ): string {
-  return metadata.labels?.[accountLabel] ?? JSON.stringify([spec.clusterRef?.name, spec.targetNamespace]);
+  return (
+    metadata.labels?.[accountLabel] ?? JSON.stringify([clusterName({ metadata, spec }), spec.targetNamespace])
+  );
 }
 
 /** Whether a Release has what its set wants, and has said which objects it takes for that. */

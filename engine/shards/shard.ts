@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
+import { clusterKey } from '../../api/clusterRef.ts';
 import type { Release } from '../../api/release.ts';
-import { clusterOf } from '../waves/clusterWave.ts';
 
 /** One of `count` controllers, each of which manages some of the clusters. */
 export interface ControllerShard {
@@ -23,7 +23,9 @@ export function holdsCluster({ index, count }: ControllerShard, cluster: string)
 /** Whether a shard manages a Release. */
 export function holdsRelease(shard: ControllerShard, release: Pick<Release, 'metadata' | 'spec'>): boolean {
   const { namespace = '', name } = release.metadata;
-  return shard.only?.has(`${namespace}/${name}`) ?? holdsCluster(shard, clusterOf(release));
+  return (
+    shard.only?.has(`${namespace}/${name}`) ?? holdsCluster(shard, clusterKey(release) ?? `${namespace}/`)
+  );
 }
 
 /** Whether a shard handles everything that does not belong to a cluster. */

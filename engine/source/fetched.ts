@@ -10,6 +10,8 @@ export interface Fetched {
   digest?: string;
   /** Set if the source has `verify`. */
   signer?: string;
+  /** The name of the shared login that it was fetched with. */
+  login?: string;
   files: SourceFile[];
   /** Not unpacked yet, since a small archive can contain any amount of data. */
   archives: SourceArchive[];
@@ -84,3 +86,6 @@ export class SourceError extends Error {
 
 /** The server has answered that the branch or tag does not exist. */
 export class MissingRef extends SourceError {}
+
+/** The server asks for a login, and the source has none. */
+export class LoginNeeded extends SourceError {}

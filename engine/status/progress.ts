@@ -46,6 +46,8 @@ interface OfRender {
   revision?: string;
   /** Who has signed that revision. */
   signer?: string | undefined;
+  /** The shared login that it was fetched with. */
+  login?: string | undefined;
   /** The remote bases that were fetched with it. */
   bases?: { url: string; revision: string }[];
   /** The render that the reconcile works on. */

@@ -179,7 +179,7 @@ function requestsAfter(requests: Requests, { requestResult, stop }: Progress): R
 
 function sourceOf(
   release: Release,
-  { revision, signer, bases = [] }: Progress,
+  { revision, signer, login, bases = [] }: Progress,
   now: string,
 ): ReleaseStatus['source'] {
   const { source } = release.status ?? {};
@@ -188,6 +188,7 @@ function sourceOf(
     revision === undefined ||
     (source?.revision === revision &&
       source.signer === signer &&
+      source.login === login &&
       isDeepStrictEqual(source.unverified, signature.unverified) &&
       isDeepStrictEqual(source.bases ?? [], bases))
   )
@@ -196,6 +197,7 @@ function sourceOf(
     revision,
     fetchedAt: now,
     ...signature,
+    ...defined({ login }),
     ...(bases.length > 0 && { bases }),
   };
 }

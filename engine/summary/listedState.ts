@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import type { ReadyReason } from '../../api/conditions.ts';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { awaitsHealth, isQueued, meaningOf } from './reasons.ts';
@@ -116,10 +117,10 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
     return `${degraded} of ${objectsIn(release)} objects ${degraded === 1 ? 'is' : 'are'} degraded.`;
   },
   AssessmentUnknown: 'The health of some objects is not known.',
-  ClusterUnavailable: ({ spec }) =>
-    spec.clusterRef === undefined
+  ClusterUnavailable: (release) =>
+    release.spec.clusterRef === undefined
       ? 'The cluster does not answer.'
-      : `Cluster ${spec.clusterRef.name} is not connected.`,
+      : `Cluster ${clusterName(release) ?? ''} is not connected.`,
   WaitingForWaveHealth: 'The next wave starts when the previous one is healthy.',
   WaitingForStage: 'Some objects wait for others that they need.',
   WaitingForClusterWave: 'Releases with a lower wave are not ready yet.',

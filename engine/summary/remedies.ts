@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import { FORCE_FINALIZE } from '../../api/annotations.ts';
 import type { ReadyReason, RuleSetReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
@@ -21,7 +22,7 @@ export interface RemedyFacts {
   needsRequest?: boolean;
   /** Its ServiceAccount may not read the source, or does not exist. */
   lacksSourceRights?: boolean;
-  /** Its Cluster, unless the Release is suspended itself. */
+  /** Its Cluster as `clusterName` writes it, unless the Release is suspended itself. */
   cluster?: string | undefined;
   failedJob?: JobRecord | undefined;
   hasWaitingObjects?: boolean;
@@ -40,12 +41,20 @@ export function remedyFactsOf(release: Release): RemedyFacts {
     goesBackBy,
     hasWaitingObjects: status?.unpruned !== undefined,
     failedJob: goesBackBy === undefined ? failedJobOf(release) : undefined,
-    cluster: spec.suspend === true ? undefined : spec.clusterRef?.name,
+    cluster: spec.suspend === true ? undefined : clusterName(release),
     needsRequest:
       policyOf({ spec }).isManual && goesBackBy === undefined && status?.attempt?.request === undefined,
     lacksSourceRights: NO_RIGHTS.test(status?.lastAttempted?.failure?.message ?? ''),
     ...(status?.local && { isLocal: true }),
   };
+}
+
+function placeOf({ namespace: own, cluster = '' }: Pick<RemedyFacts, 'namespace' | 'cluster'>): {
+  namespace: string;
+  name: string;
+} {
+  const [name = '', namespace = own] = cluster.split('/').reverse();
+  return { namespace, name };
 }
 
 type Remedy = (release: RemedyFacts) => string[];
@@ -240,8 +249,10 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
           ...events(release),
         ]
       : [
-          'Applied objects are not changed. If the Cluster does not exist, create it. Otherwise see what it needs:',
-          `kubectl convoy cluster status ${release.cluster} -n ${release.namespace}`,
+          release.cluster.includes('/')
+            ? `Applied objects are not changed. The Cluster must list ${release.namespace} in spec.namespaces. Its administrator can see what it needs:`
+            : 'Applied objects are not changed. If the Cluster does not exist, create it. Otherwise see what it needs:',
+          `kubectl convoy cluster status ${placeOf(release).name} -n ${placeOf(release).namespace}`,
         ],
   PruneFailed: () => ['Fix the cause above. Convoy retries the deletion automatically.'],
   UnexpectedError: remedyForError,
@@ -253,7 +264,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
         ]
       : [
           'Nothing is applied while its Cluster is paused. To end the pause:',
-          `kubectl -n ${namespace} patch ${RESOURCES.Cluster.plural}.${RESOURCES.Cluster.group} ${cluster} --type merge -p '{"spec":{"paused":false}}'`,
+          `kubectl -n ${placeOf({ namespace, cluster }).namespace} patch ${RESOURCES.Cluster.plural}.${RESOURCES.Cluster.group} ${placeOf({ namespace, cluster }).name} --type merge -p '{"spec":{"paused":false}}'`,
         ],
   Progressing: (release) => [
     'The objects are still starting. Check the state of their pods:',

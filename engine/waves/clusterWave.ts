@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import { firstLines } from '../../api/text.ts';
 import type { SyncStrategy } from '../../api/annotations.ts';
 import { UNEXPECTED_ERROR, type ConditionType } from '../../api/conditions.ts';
@@ -109,8 +110,8 @@ function ancestorsOf(place: ClusterWavePlace, others: readonly ClusterWaveStatus
  * Returns a key for the cluster of a Release. Only Releases with the same key wait for each other: those in the same
  * namespace with the same clusterRef, or without one (docs/reference/waves.md, "Waves of Releases").
  */
-export function clusterOf({ metadata, spec }: Pick<Release, 'metadata' | 'spec'>): string {
-  return `${metadata.namespace ?? ''}/${spec.clusterRef?.name ?? ''}`;
+export function clusterOf(release: Pick<Release, 'metadata' | 'spec'>): string {
+  return `${release.metadata.namespace ?? ''}/${clusterName(release) ?? ''}`;
 }
 
 /** The state of a Release as seen by Releases with higher waves. */

@@ -68,7 +68,11 @@ function placeIn(object: KubeObject | undefined): Place | undefined {
   const wave = valueAt(object, '/spec/syncPolicy/waveStrategy/wave');
   return {
     key: storeKey(object),
-    cluster: `${namespace}/${textAt(object, '/spec/clusterRef/name') ?? ''}`,
+    cluster: [
+      namespace,
+      textAt(object, '/spec/clusterRef/namespace') ?? namespace,
+      textAt(object, '/spec/clusterRef/name'),
+    ].join('/'),
     wave: typeof wave === 'number' ? wave : DEFAULTS.clusterWave,
     dependsOn: [valueAt(object, '/spec/syncPolicy/dependsOn') ?? []]
       .flat()

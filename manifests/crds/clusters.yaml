@@ -87,10 +87,23 @@ spec:
                           maxLength: 253
                       description: The Secret that contains the kubeconfig. Exec and auth-provider plugins and references to files are not allowed in it.
                   description: If absent, this is the cluster that the controller runs on.
+                namespaces:
+                  type: array
+                  items:
+                    type: string
+                    description: A name, or a prefix that ends in `*`.
+                    pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?|([a-z0-9][-a-z0-9]*)?\*)$
+                    maxLength: 63
+                  description: Other namespaces whose Releases may use this Cluster. Whoever may create namespaces can match a prefix.
+                  maxItems: 1000
+                  x-kubernetes-list-type: atomic
                 paused:
                   type: boolean
                   description: "If true, all Releases on this cluster are suspended. Default: false."
               description: How to connect to the cluster.
+              x-kubernetes-validations:
+                - rule: "!has(self.namespaces) || has(self.kubeconfig)"
+                  message: "namespaces needs kubeconfig: for the cluster of the controller, Releases need no clusterRef"
             status:
               type: object
               properties:

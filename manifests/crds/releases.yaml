@@ -1534,10 +1534,16 @@ spec:
                   properties:
                     name:
                       type: string
-                      description: Name of the Cluster, in the namespace of the Release.
+                      description: Name of the Cluster.
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                       maxLength: 253
+                    namespace:
+                      type: string
+                      description: "Namespace of the Cluster, whose `spec.namespaces` must list that of the Release. Default: that of the Release."
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      maxLength: 63
                   description: "The cluster to apply to. Immutable. If absent: the cluster that the controller runs on."
                 serviceAccountName:
                   type: string
@@ -2530,7 +2536,7 @@ spec:
               x-kubernetes-validations:
                 - rule: "!has(self.failurePolicy) || !has(self.failurePolicy.rollback) || self.failurePolicy.rollback == 'Never' || (has(self.healthAssessment) && has(self.healthAssessment.deadline))"
                   message: "failurePolicy.rollback needs healthAssessment.deadline unless it is Never: set the time after which a render counts as failed"
-                - rule: has(self.clusterRef) == has(oldSelf.clusterRef) && (!has(self.clusterRef) || self.clusterRef.name == oldSelf.clusterRef.name)
+                - rule: has(self.clusterRef) == has(oldSelf.clusterRef) && (!has(self.clusterRef) || self.clusterRef == oldSelf.clusterRef)
                   message: "clusterRef is immutable: create a new Release for the other cluster and delete this one"
             status:
               type: object
@@ -2723,6 +2729,10 @@ spec:
                       description: "With `signer`: what else was fetched, without a signature, a commit or a digest."
                       maxItems: 16
                       x-kubernetes-list-type: atomic
+                    login:
+                      type: string
+                      description: "The shared login that it was fetched with: a Secret in the namespace of the controller."
+                      maxLength: 253
                     bases:
                       type: array
                       items:

@@ -87,6 +87,11 @@ spec:
                       clusters:
                         type: object
                         properties:
+                          namespace:
+                            type: string
+                            description: Instead, the Clusters of this namespace that list that of the set. Each then also has namespace.
+                            minLength: 1
+                            maxLength: 1024
                           selector:
                             type: object
                             properties:

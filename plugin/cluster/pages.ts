@@ -1,3 +1,4 @@
+import { isHomeCluster } from '../../api/clusterRef.ts';
 import { type Cluster, CONTACT_EVERY_MS } from '../../api/cluster.ts';
 import type { Release } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
@@ -45,12 +46,13 @@ function facts(cluster: Cluster, releases: readonly Release[], page: Page): stri
   return [
     ...field(page, 'Connection', connectionText(cluster)),
     ...field(page, 'Server', serverText(cluster, page)),
+    ...field(page, 'Shared with', cluster.spec?.namespaces?.join(', ')),
     ...field(page, 'Releases', releasesText(releases)),
   ];
 }
 
 function connectionText(cluster: Cluster): string {
-  if (cluster.spec?.kubeconfig === undefined) return "direct: this is the controller's own cluster";
+  if (isHomeCluster(cluster)) return "direct: this is the controller's own cluster";
   const { name, key } = secretOf(cluster);
   return `kubeconfig in key ${key} of Secret ${name}`;
 }
@@ -78,7 +80,8 @@ function releaseLines(cluster: Cluster, releases: readonly Release[], page: Clus
   const named = page.wide ? shown : shown.slice(0, MAX_LISTED);
   if (named.length === 0) return [];
   const { name, namespace = '' } = cluster.metadata;
-  const rows = releaseTable(named, { ...page, wide: false, allNamespaces: false, headers: true });
+  const allNamespaces = named.some(({ metadata }) => metadata.namespace !== namespace);
+  const rows = releaseTable(named, { ...page, wide: false, allNamespaces, headers: true });
   const left = shown.length - named.length;
   return section(page, page.wide ? 'Releases' : 'Releases that are not ready', [
     ...rows.map((row) => `  ${row}`),
@@ -87,7 +90,7 @@ function releaseLines(cluster: Cluster, releases: readonly Release[], page: Clus
       : [
           `  and ${count(left, 'more', 'more')}: kubectl convoy cluster status ${name} -n ${namespace} -o wide`,
         ]),
-    `  To see which Releases block others: kubectl convoy cluster waves ${name} -n ${namespace}`,
+    `  To see which Releases block others: kubectl convoy cluster waves ${name} -n ${named[0]?.metadata.namespace ?? namespace}`,
   ]);
 }
 

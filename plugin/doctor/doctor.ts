@@ -3,6 +3,7 @@ import type { Command } from '../cli/command.ts';
 import { joinSections, paragraph, type Page } from '../../client/lines/page.ts';
 import { withSession } from '../../client/session/session.ts';
 import { printResult } from '../page/print.ts';
+import { SHARING_CHECKS } from './sharingChecks.ts';
 import { CONTENT_CHECKS } from './contentChecks.ts';
 import { CONTROLLER_CHECKS } from './controllerChecks.ts';
 import { type Facts, readFacts } from './facts.ts';
@@ -11,7 +12,7 @@ import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
 import { storedFormatOf } from '../../engine/installation/storedFormat.ts';
 
-const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS };
+const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS, ...SHARING_CHECKS };
 
 /** The `doctor` command: says what is wrong with Convoy in a cluster, and how to fix it. The exit code is 1 if there are errors. */
 export const doctor: Command = async (call) => {

@@ -1,3 +1,4 @@
+import { SHARED_LOGINS } from '../../api/annotations.ts';
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -62,6 +63,8 @@ export interface Facts {
   /** The namespaces of the installations that are kept in Git. */
   inGit: string[];
   clusters: Cluster[];
+  /** The Secrets with the label of shared logins, in the namespaces of the controllers. */
+  logins: KubeObject[];
   fleets: KubeObject[];
   sets: KubeObject[];
   ruleSets: KubeObject[];
@@ -143,6 +146,11 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     certificateOf(webhooks[0], tolerant, client),
   ]);
   const namespace = controllers[0]?.namespace;
+  const logins = await Promise.all(
+    [...new Set(controllers.map((one) => one.namespace))].map((own) =>
+      listed('shared logins', SECRETS, { namespace: own, labelSelector: SHARED_LOGINS }),
+    ),
+  );
   return {
     dashboards,
     now: now(),
@@ -163,6 +171,7 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     releases,
     inGit: records.flatMap(({ git, settings }) => (git === undefined ? [] : settings.namespace)),
     clusters,
+    logins: logins.flat(),
     fleets,
     sets,
     ruleSets,

@@ -108,7 +108,7 @@ export function handover(
       ? `To hand the objects over without deleting one, save this output as ${FILE}, and make the edits that it names.`
       : `To hand the objects over without deleting one, first make the edits that the files in ${written.folder} name.`,
     `A Release acts as a ServiceAccount of its namespace, by default ${DEFAULTS.serviceAccountName}, which needs the rights for its objects (docs/operation/tenancy.md).`,
-    'A private repository needs a Secret in secretRef.',
+    'A private repository needs a Secret in secretRef, or a shared login.',
     ...(lines.some((line) => line.includes('--context=CONTEXT_OF_'))
       ? ['Replace CONTEXT_OF_NAME with the kubectl context of the Cluster NAME.']
       : []),

@@ -11,7 +11,11 @@ import { readRecord } from '../../engine/chart/helmRecord.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
-import { ApiError } from '../../kube/transport/errors.ts';
+import { SECRETS } from '../../kube/resource.ts';
+import { SHARED_LOGINS } from '../../api/annotations.ts';
+import { DEFAULT_INSTALL_NAMESPACE } from '../../engine/installation/installation.ts';
+import { readSharedLogin, type SharedLogin } from '../../engine/source/sharedLogin.ts';
+import { ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';
 import { latestRecord } from '../../source/chart/helmRecords.ts';
 import type { Invocation } from '../cli/command.ts';
 import { explain } from '../../client/base/explain.ts';
@@ -32,7 +36,8 @@ export class Verifier {
   readonly #accounts: Accounts;
 
   constructor(session: Session, call: Invocation) {
-    this.#session = session;
+    let logins: Promise<SharedLogin[]> | undefined;
+    this.#session = { ...session, sharedLogins: () => (logins ??= sharedLoginsIn(session.client)) };
     this.#call = call;
     this.#discovery = new Discovery(session.transport);
     this.#accounts = new Accounts(session.client);
@@ -99,6 +104,13 @@ export class Verifier {
       return await withTarget(session, release, use);
     return await withSession(inContext(flags, context), io.env, use);
   }
+}
+
+/** Those that the first steps of the handover have created. */
+async function sharedLoginsIn(client: KubeClient): Promise<SharedLogin[]> {
+  const scope = { namespace: DEFAULT_INSTALL_NAMESPACE, labelSelector: SHARED_LOGINS };
+  const { items = [] } = (await client.listAll(SECRETS, scope).catch(unless(isForbidden))) ?? {};
+  return items.map(readSharedLogin).flatMap((read) => ('problem' in read ? [] : read));
 }
 
 export function unverified(error: unknown): Finding {

@@ -1,5 +1,6 @@
 // `import --verify`: finds the Releases of each application, also those of sets, and has verify.ts compare them.
 import pMap from 'p-map';
+import { isHomeCluster } from '../../api/clusterRef.ts';
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -124,7 +125,6 @@ async function verifySets(
 function withoutOwnCluster(release: Release, clusters: ReadonlyMap<string, Cluster>): Release {
   const { clusterRef, ...spec } = release.spec;
   const cluster = clusters.get(clusterRef?.name ?? '');
-  const isOwn =
-    cluster === undefined ? clusterRef?.name === 'in-cluster' : cluster.spec?.kubeconfig === undefined;
+  const isOwn = cluster === undefined ? clusterRef?.name === 'in-cluster' : isHomeCluster(cluster);
   return isOwn ? { ...release, spec } : release;
 }

@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { getObjects } from '../page/list.ts';
@@ -36,7 +37,7 @@ const WIDE: readonly Column<Release>[] = [
   { header: 'APPLIED', cell: (release) => conditionCell(release, 'Applied'), dropAt: 6 },
   { header: 'HEALTHY', cell: (release) => conditionCell(release, 'Healthy'), dropAt: 7 },
   { header: 'ROLLOUT', cell: (release) => release.status?.rollout?.state ?? '-', dropAt: 3 },
-  { header: 'CLUSTER', cell: (release) => release.spec.clusterRef?.name ?? '-', dropAt: 4 },
+  { header: 'CLUSTER', cell: (release) => clusterName(release) ?? '-', dropAt: 4 },
   { header: 'OBJECTS', cell: (release) => String(release.status?.inventory?.entries ?? '-'), dropAt: 5 },
 ];
 

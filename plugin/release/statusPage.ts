@@ -1,3 +1,4 @@
+import { clusterName } from '../../api/clusterRef.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { describe } from '../../api/object.ts';
@@ -205,6 +206,7 @@ function facts(release: Release, page: Page): string[] {
     ...field(page, 'Source', sourceText(spec.source)),
     ...field(page, '', fetched),
     ...field(page, '', signatureOf(release)),
+    ...field(page, '', source?.login && `with the shared login ${source.login}`),
     ...field(page, 'Target', `${clusterText(release)}; default namespace ${namespace}`),
     ...field(page, 'Sync', syncText(release)),
     ...renders(release, page),
@@ -212,8 +214,9 @@ function facts(release: Release, page: Page): string[] {
   ];
 }
 
-function clusterText({ spec }: Release): string {
-  return spec.clusterRef === undefined ? "the controller's own cluster" : `Cluster ${spec.clusterRef.name}`;
+function clusterText(release: Release): string {
+  const name = clusterName(release);
+  return name === undefined ? "the controller's own cluster" : `Cluster ${name}`;
 }
 
 function syncText({ spec }: Release): string {

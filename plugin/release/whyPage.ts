@@ -1,7 +1,9 @@
+import { clusterAt, clusterName } from '../../api/clusterRef.ts';
 import { count } from '../../api/text.ts';
 import { waitsForHealth } from '../../engine/hooks/sync.ts';
 import { limitText } from '../../api/duration.ts';
 import { stripVTControlCharacters } from 'node:util';
+import { defined } from '../../engine/objects/value.ts';
 import { describe } from '../../api/object.ts';
 import type { HookStatus, Release } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
@@ -37,6 +39,7 @@ export function whyData(report: WhyReport): Record<string, unknown> {
     name,
     ready: { status, reason, message, since },
     standing: listedStateIn(release, readiness),
+    ...defined({ cluster: clusterAt(release), login: release.status?.source?.login }),
     waves: {
       applied: waves.filter(({ startedAt }) => startedAt !== undefined).length,
       total: waves.length,
@@ -77,9 +80,14 @@ function objectData(object: WhyObject): Record<string, unknown> {
 export function whyPage(report: WhyReport, page: Page): string[] {
   const { objects } = report;
   const more = objects.length - SHOWN_OBJECTS;
+  const { login } = report.release.status?.source ?? {};
   return joinSections([
     [...verdict(report, page), ...details(report, page)],
-    rolloutFields(report.release, page),
+    [
+      ...field(page, 'Cluster', clusterName(report.release)),
+      ...field(page, 'Login', login && `the shared login ${login}`),
+      ...rolloutFields(report.release, page),
+    ],
     report.warnings.flatMap((warning) =>
       warning.split(' – ').flatMap((line, at) => field(page, at === 0 ? 'Warning' : '', line, 'warn')),
     ),
@@ -175,11 +183,11 @@ function objectsHeading({ release, objects, gate, waves }: WhyReport): string[] 
     gate === undefined || total === undefined
       ? `${count(objects.length, 'object')}${release.status?.running === undefined ? '' : ' of the running version'}`
       : `${objects.length} of ${count(total, 'object')} of wave ${gate.after}`;
-  const { clusterRef } = release.spec;
-  if (clusterRef === undefined) return [`${which} ${are} not healthy:`];
+  const cluster = clusterName(release);
+  if (cluster === undefined) return [`${which} ${are} not healthy:`];
   return [
     `${which} ${are} not healthy.`,
-    `Run the commands below with the context of the Cluster ${printable(clusterRef.name)}:`,
+    `Run the commands below with the context of the Cluster ${printable(cluster)}:`,
   ];
 }
 

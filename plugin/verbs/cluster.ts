@@ -5,19 +5,34 @@ export const CLUSTER_VERBS: readonly Verb[] = [
     path: ['cluster', 'add'],
     positional: '<NAME>',
     summary: 'Let Releases be applied to another cluster, or replace its token',
-    flags: ['namespace', 'target-context', 'grant', 'label', 'server', 'tls-server-name', 'force', 'timeout'],
+    flags: [
+      'namespace',
+      'target-context',
+      'grant',
+      'team',
+      'label',
+      'server',
+      'tls-server-name',
+      'force',
+      'timeout',
+    ],
     flagTexts: {
       namespace: 'Namespace of the Cluster and its Releases, on both clusters',
       'target-context': 'Context of the cluster to add (required)',
       server: 'Address at which the controller reaches the cluster (default: that of the context)',
       grant:
         'What Releases may write there: cluster-admin, edit, none (default: as before, or you are asked)',
+      team: 'Another namespace whose Releases may use the Cluster; repeatable, adds to the list',
       force:
         'Also change a Cluster that was written by hand or leads elsewhere, or if no controller is found',
       timeout: 'Give up after this time (default 2m)',
     },
     examples: [
       ['cluster add prod --target-context prod --grant edit', 'Add the cluster of the context prod'],
+      [
+        'cluster add prod -n clusters --target-context prod --grant edit --team shop',
+        'Share it with the namespace shop',
+      ],
       ['cluster add prod --target-context prod --label tier=1', 'Replace its token, and set a label'],
       [
         'cluster add b --target-context kind-b --server https://b:6443',

@@ -89,20 +89,33 @@ async function readBody(
 
 const MAX_REDIRECTS = 10;
 
+/** Who gets the credentials of a request, since a redirect may lead anywhere. */
+interface Recipient {
+  origin: string;
+  /** Headers for the server of `origin` only. */
+  authorization: Record<string, string>;
+  /** Addresses that get none even on that server, and the agent for them. */
+  outside?: { has: (url: URL) => boolean; agent: WebAgent } | undefined;
+}
+
 /**
  * Sends a request, and follows redirects. A body, which may contain credentials, is sent to no other server.
- * @param authorization headers for the server of `origin` only, since a redirect may lead to any other
  * @throws NoResponse if there is no response; InsecureRedirect
  */
 export async function follow(
   agent: WebAgent,
   message: Message,
-  { origin, authorization }: { origin: string; authorization: Record<string, string> },
+  { origin, authorization, outside }: Recipient,
 ): Promise<Answer> {
   let { url } = message;
   for (let redirects = 0; ; redirects++) {
-    const own = isServer(url, origin) ? authorization : {};
-    const answer = await exchange(agent, { ...message, url, headers: { ...message.headers, ...own } });
+    const stranger = outside?.has(url) === true ? outside.agent : undefined;
+    const own = isServer(url, origin) && stranger === undefined ? authorization : {};
+    const answer = await exchange(stranger ?? agent, {
+      ...message,
+      url,
+      headers: { ...message.headers, ...own },
+    });
     const location = headerOf(answer, 'location');
     const isRedirect = answer.status >= 301 && answer.status <= 308 && answer.status !== 304;
     if (!isRedirect || location === undefined || redirects === MAX_REDIRECTS) return answer;

@@ -9,11 +9,13 @@ import {
   type FetchedBase,
   type Files,
   type Keys,
+  LoginNeeded,
   SourceError,
 } from '../../engine/source/fetched.ts';
 import { EXACT_VERSION } from '../../engine/source/place.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { openSource } from '../read/kinds.ts';
+import type { Logins, NamespaceReader } from '../read/secretOf.ts';
 import type { IndexEntry } from '../remote/chartIndex.ts';
 import type { IndexSearch, Remote, RemoteContent } from '../remote/remote.ts';
 import { baseText, type RemoteBase } from '../../engine/source/remoteBase.ts';
@@ -23,7 +25,7 @@ import { publicUrl } from '../../engine/source/urlSecrets.ts';
 import { verifiedAsIn, refuseUnsigned } from '../../engine/source/signed.ts';
 
 /** What differs between the controller and the plugin. */
-export interface Fetcher {
+export interface Fetcher extends Logins {
   /** Reads ConfigMaps and credentials, with the identity that the Release acts as. */
   client: KubeClient;
   /** @param part names what the Release needs it for. @param lacks what the last content did not have. @throws SourceError */
@@ -123,14 +125,40 @@ async function fetchOne(release: Owner, source: Source, fetcher: Fetcher, part: 
   );
 }
 
+export type Downloader = Pick<Fetcher, 'client' | 'download' | 'search' | keyof Logins>;
+
 /** @throws SourceError */
 export async function fetchAlone(
-  { metadata }: Pick<Owner, 'metadata'>,
+  owner: Pick<Owner, 'metadata'>,
   source: Source,
-  fetcher: Pick<Fetcher, 'client' | 'download' | 'search'>,
+  fetcher: Downloader,
   part: string,
 ): Promise<Fetched> {
-  const opened = await openSource(source, { client: fetcher.client, namespace: metadata.namespace ?? '' });
+  return await withLogins(owner, fetcher, (place) => fetchAt(place, source, fetcher, part));
+}
+
+/** The login of a user is only looked for if the server asks for one. */
+export async function withLogins<T>(
+  { metadata: { namespace = '' } }: Pick<Owner, 'metadata'>,
+  { client, sharedLogins, ownLogin }: Downloader,
+  fetch: (place: NamespaceReader) => Promise<T>,
+): Promise<T> {
+  const place = { client, namespace, sharedLogins };
+  try {
+    return await fetch(place);
+  } catch (error) {
+    if (!(error instanceof LoginNeeded) || ownLogin === undefined) throw error;
+    return await fetch({ ...place, ownLogin });
+  }
+}
+
+async function fetchAt(
+  place: NamespaceReader,
+  source: Source,
+  fetcher: Downloader,
+  part: string,
+): Promise<Fetched> {
+  const opened = await openSource(source, place);
   if (!('fetch' in opened)) return opened;
   const first = await fetcher.download(opened, part);
   const next = await opened.leadsTo?.(first, fetcher.search).catch(async (error: unknown) => {

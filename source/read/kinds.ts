@@ -4,7 +4,11 @@ import { labelSelectorText } from '../../kube/find.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import type { Remote } from '../remote/remote.ts';
 import { fluxRemoteOf, fluxResource } from './flux.ts';
-import { secretOf, type NamespaceReader, readTrust } from './secretOf.ts';
+import type { Asker } from '../../engine/source/sharedLogin.ts';
+import type { SourceSecret } from '../remote/credentials.ts';
+import { namingLogin } from '../remote/sharedLogin.ts';
+import type { Trust } from '../verify/trust.ts';
+import { secretOf, type NamespaceReader, readTrust, sharesOfOci } from './secretOf.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
 /** Objects in the namespace of a Release: one by its name, or several by their labels. */
@@ -53,26 +57,24 @@ const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
     label: (spec) => `${spec.url} ${version(spec, ['tag', 'semver', 'digest'])}`,
     watched: secretRefOf,
     open: async (spec, place) =>
-      (await import('../remote/oci.ts')).ociRemote(
-        spec,
-        await secretOf(spec, place),
-        await readTrust(spec, place),
-      ),
+      await opened(spec, place, sharesOfOci(spec), (await import('../remote/oci.ts')).ociRemote),
   },
   git: {
     label: (spec) =>
       `git ${spec.url} ${version(spec, ['branch', 'tag', 'semver', 'commit']) || '(default branch)'}`,
     watched: secretRefOf,
     open: async (spec, place) =>
-      (await import('../remote/git.ts')).gitRemote(
+      await opened(
         spec,
-        await secretOf(spec, place),
-        await readTrust(spec, place),
+        place,
+        { type: 'git', address: spec.url },
+        (await import('../remote/git.ts')).gitRemote,
       ),
   },
   http: {
     label: ({ url }) => url,
     watched: secretRefOf,
+    // It gets no shared login: it can ask for any path, and some paths return the login itself.
     open: async (spec, place) =>
       (await import('../remote/http.ts')).httpRemote(spec, await secretOf(spec, place)),
   },
@@ -80,11 +82,7 @@ const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
     label: (spec) => `chart ${spec.name} of ${spec.url} ${version(spec, ['version', 'semver'])}`,
     watched: secretRefOf,
     open: async (spec, place) =>
-      (await import('../remote/chart.ts')).chartRemote(
-        spec,
-        await secretOf(spec, place),
-        await readTrust(spec, place),
-      ),
+      await opened(spec, place, sharesOfChart(spec), (await import('../remote/chart.ts')).chartRemote),
   },
   flux: {
     label: ({ kind, name }) => `${kind} ${name}`,
@@ -92,6 +90,23 @@ const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
     open: fluxRemoteOf,
   },
 };
+
+async function opened<Spec extends Specs['git' | 'oci' | 'chart']>(
+  spec: Spec,
+  place: NamespaceReader,
+  shares: Omit<Asker, 'namespace'> | undefined,
+  remoteOf: (spec: Spec, secret: SourceSecret | undefined, trust: Trust | undefined) => Remote,
+): Promise<Remote> {
+  const secret = await secretOf(spec, place, shares);
+  const trust = await readTrust(spec, place);
+  return await namingLogin(secret, () => remoteOf(spec, secret, trust));
+}
+
+function sharesOfChart({ url, name }: Specs['chart']): Omit<Asker, 'namespace'> {
+  return url.startsWith('oci:')
+    ? { type: 'oci', address: url.replace(/\/*$/, '/') + name }
+    : { type: 'chart', address: url };
+}
 
 /** Calls `use` with the kind that is set; undefined if none is. */
 function withKind<Result>(
@@ -122,6 +137,14 @@ export function watchedFor({ source, content = {} }: ReleaseSpec): Watched[] {
     ...(content.remotes ?? []).flatMap(secretRefOf),
     ...secretRefOf(content.decryption?.sops ?? {}),
   ];
+}
+
+/** Whether a change of a shared login can concern the Release. */
+export function mayShareLogin({ source, content = {} }: ReleaseSpec): boolean {
+  const own = [source, content.helm?.valuesSource ?? {}].flatMap(
+    ({ git, oci, chart }) => git ?? oci ?? chart ?? [],
+  );
+  return [...own, ...(content.remotes ?? [])].some(({ secretRef }) => secretRef === undefined);
 }
 
 /** Reads the content of a source that is in the cluster, or the credentials of one that is outside. @throws SourceError */

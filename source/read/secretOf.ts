@@ -1,4 +1,10 @@
 import { SourceError } from '../../engine/source/fetched.ts';
+import {
+  type Asker,
+  type LoginType,
+  type SharedLogin,
+  sharedLoginFor,
+} from '../../engine/source/sharedLogin.ts';
 import type { DataObject } from '../../engine/source/variables.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
@@ -10,15 +16,39 @@ import { OWN_MACHINE } from '../../runtime/program/ownMachine.ts';
 import type { Trust } from '../verify/trust.ts';
 import type { Verify } from '../../api/release.ts';
 
-/** The credentials of a source outside of the cluster. @throws SourceError if its Secret does not exist, or its URL has any */
+interface Addressed {
+  url: string;
+  secretRef?: { name: string };
+}
+
+/**
+ * The credentials of a source outside of the cluster.
+ * @param shares what it is to a shared login; undefined if it gets none
+ * @throws SourceError if its Secret does not exist, or its URL has any
+ */
 export async function secretOf(
-  { url, secretRef }: { url: string; secretRef?: { name: string } },
+  { url, secretRef }: Addressed,
   place: NamespaceReader,
+  shares?: Omit<Asker, 'namespace'>,
 ): Promise<SourceSecret | undefined> {
   refuseCredentials(url);
   if (secretRef !== undefined) return await readSecret(place, secretRef.name);
-  const login = await OWN_MACHINE.loginFor?.(url);
+  const { sharedLogins, ownLogin, namespace } = place;
+  const shared = shares && sharedLogins && sharedLoginFor(await sharedLogins(), { ...shares, namespace });
+  if (shared !== undefined) return { name: shared.name, values: shared.values, sharedFor: shared.url };
+  const login = (await OWN_MACHINE.loginFor?.(url)) ?? (shares && (await ownLogin?.(shares.type, url)));
   return login && { name: '(your own login)', values: new Map(Object.entries(login)) };
+}
+
+/** A login is not shared over plain HTTP. */
+export function sharesOfOci({
+  url,
+  insecure,
+}: {
+  url: string;
+  insecure?: boolean;
+}): Omit<Asker, 'namespace'> | undefined {
+  return insecure === true ? undefined : { type: 'oci', address: url };
 }
 
 /** Who may sign a source; undefined if it needs no signature. @throws SourceError if its Secret does not exist */
@@ -57,8 +87,16 @@ async function readSecret(place: NamespaceReader, name: string, field = 'secretR
   };
 }
 
+/** For sources without a `secretRef`. */
+export interface Logins {
+  /** All valid ones. @throws SourceError */
+  sharedLogins?: (() => Promise<readonly SharedLogin[]>) | undefined;
+  /** The login of the user of a command, with the keys that a Secret would have. */
+  ownLogin?: ((type: LoginType, url: string) => Promise<Record<string, string> | undefined>) | undefined;
+}
+
 /** Where the objects of a source are, and who reads them. */
-export interface NamespaceReader {
+export interface NamespaceReader extends Logins {
   client: KubeClient;
   namespace: string;
 }

@@ -111,7 +111,13 @@ export class Registry {
   /** The URL of a request. */
   urlOf(at: string | URL): URL {
     const { origin, name } = this.repository;
-    return at instanceof URL ? at : new URL(`/v2/${name}/${at}`, origin);
+    if (at instanceof URL) return at;
+    // Whoever may push can write any digest into a manifest.
+    if (!/^[a-z]+\/[\w+=:-][\w.+=:-]*\/?(?:\?|$)/.test(at))
+      throw new RegistryError(
+        `registry ${this.repository.host}: ${name} has an invalid tag or digest: push it again`,
+      );
+    return new URL(`/v2/${name}/${at}`, origin);
   }
 
   async close(): Promise<void> {

@@ -1,5 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import type { IndexEntry } from './chartIndex.ts';
+import { defined } from '../../engine/objects/value.ts';
+import { headOf } from '../../runtime/files/head.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import {
   credentialsOf,
@@ -39,24 +41,30 @@ export function chartRemote(source: ChartSource, secret: SourceSecret | undefine
   const credentials = credentialsOf(secret, HTTP_FIELDS);
   const { href: url } = new URL(`index.yaml${base.search}`, base);
   const label = publicUrl(url);
+  const sharing = { below: secret?.sharedFor };
   return {
     id: JSON.stringify(['index', url, credentials]),
     label,
-    fetch: async (options) => await download({ url, digest: undefined, credentials }, options),
+    fetch: async (options) => await download({ url, digest: undefined, credentials, sharing }, options),
     leadsTo: async (index, search) => {
       const known = found.get(index) ?? new Map<string, IndexEntry>();
       const key = JSON.stringify([name, version, semver]);
       const file = String(index.archives[0]?.content);
       const entry = known.get(key) ?? (await search({ file, label, chart: { name, version, semver } }));
       found.set(index, known.set(key, entry));
-      return archiveRemote(entry, { ...source, trust }, base, credentials);
+      return archiveRemote(entry, { ...source, trust, sharedFor: sharing.below }, base, credentials);
     },
   };
 }
 
 function archiveRemote(
   { version, digest: listed, url: given }: IndexEntry,
-  { name, digest: chartDigest, trust }: ChartSource & { trust: Trust | undefined },
+  {
+    name,
+    digest: chartDigest,
+    trust,
+    sharedFor,
+  }: ChartSource & { trust: Trust | undefined; sharedFor: string | undefined },
   base: URL,
   own: SourceCredentials,
 ): Remote {
@@ -64,34 +72,40 @@ function archiveRemote(
   const ifOtherDigest = chartDigest === undefined ? IF_NOT_LISTED : IF_NOT_GIVEN;
   const url = URL.parse(given, base.href);
   const [, repository, tag] = /^(oci:\/\/[^/]+\/[^:@]+):([^:/]+)$/.exec(given) ?? [];
+  const forOthers = sharedFor === undefined ? own : defined({ ca: own.ca });
   if (repository !== undefined && tag !== undefined)
-    return ociRemote({ url: repository, tag: tag.replace('+', '_'), chartDigest }, tlsSecretOf(own), trust);
+    return ociRemote(
+      { url: repository, tag: tag.replace('+', '_'), chartDigest },
+      tlsSecretOf(forOthers),
+      trust,
+    );
   if (url === null || !['http:', 'https:'].includes(url.protocol))
     throw new SourceError(
       `${publicUrl(base.href)} has no http, https or oci URL for version ${version}: use another one`,
     );
   const isOwn = url.origin === base.origin;
   if (isOwn && url.search === '') url.search = base.search;
-  const credentials = isOwn ? own : tlsOf(own);
+  const credentials = isOwn ? own : tlsOf(forOthers);
+  const access = { credentials, ...(sharedFor !== undefined && { sharing: { below: sharedFor } }) };
   return {
     id: JSON.stringify(['chart', url.href, version, digest, credentials, trust && [name, trust]]),
     label: publicUrl(url.href),
     fetch: async (options) => {
       if (options.last !== undefined && digest !== undefined) return options.last;
       const content = await download(
-        { url: url.href, digest, credentials, accept: ARCHIVE_TYPES, ifOtherDigest },
+        { url: url.href, digest, ...access, accept: ARCHIVE_TYPES, ifOtherDigest },
         options,
       );
       if (content === options.last) return content;
+      // An index can name any path, and some paths return the login itself.
+      if (sharedFor !== undefined && !(await isArchive(String(content.archives[0]?.content))))
+        throw new SourceError(`${publicUrl(url.href)} is not the archive of a chart: correct the index`);
       const revision = `${version}@${content.revision}`;
       if (trust === undefined) return { ...content, revision };
       if (options.last?.revision === revision) return options.last;
       const beside = new URL(url);
       beside.pathname += '.prov';
-      const signature = await downloadSignature(
-        { url: beside.href, digest: undefined, credentials },
-        options,
-      );
+      const signature = await downloadSignature({ url: beside.href, digest: undefined, ...access }, options);
       const { verifyProvenance } = await import('../verify/openPgp.ts');
       const verdict =
         'flaw' in signature
@@ -105,4 +119,9 @@ function archiveRemote(
       return { ...content, revision, signer: await firstSigner(publicUrl(url.href), [verdict]) };
     },
   };
+}
+
+async function isArchive(file: string): Promise<boolean> {
+  const head = await headOf(file);
+  return head.toString('hex', 0, 2) === '1f8b' || head.toString('latin1', 257, 262) === 'ustar';
 }

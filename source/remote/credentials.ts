@@ -6,6 +6,8 @@ import { SourceError } from '../../engine/source/fetched.ts';
 export interface SourceSecret {
   name: string;
   values: ReadonlyMap<string, string>;
+  /** Set for a shared login: no address outside of this one may get it. */
+  sharedFor?: string;
 }
 
 /** The keys of a Secret for git and HTTP sources. Most of them are those that Flux uses. */

@@ -3,7 +3,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import type { Release } from '../../api/release.ts';
-import { MissingRef, SourceError } from '../../engine/source/fetched.ts';
+import { LoginNeeded, MissingRef, SourceError } from '../../engine/source/fetched.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { newest } from '../../engine/source/semver.ts';
 import { ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
@@ -15,7 +15,8 @@ import {
   type SourceSecret,
 } from './credentials.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
-import { tlsRemedy } from './refusals.ts';
+import { below } from '../../engine/source/below.ts';
+import { ADD_A_LOGIN, tlsRemedy } from './refusals.ts';
 import { sshVariables } from './ssh.ts';
 import { Tunnel } from '../../runtime/web/tunnel.ts';
 import { trustedCertificates } from '../../runtime/web/trust.ts';
@@ -71,18 +72,34 @@ export function gitRemote(source: GitSource, secret: SourceSecret | undefined, t
   const server = parseGitUrl(url);
   if (server === null) throw new SourceError('spec.source.git.url is not a valid URL: correct it');
   const signing = trust && { trust };
+  const { sharedFor } = secret ?? {};
+  const [address = url, other] = sharedFor === undefined ? [] : addressesBelow(sharedFor, url);
   return {
     id: JSON.stringify(['git', url, branch, tag, semver, commit, credentials, trust]),
     label: url,
     fetch: async (options) => {
       const login =
         credentials.appKey === undefined ? credentials : await appLogin(server, credentials, options);
-      // With a user in the URL, git would ask for a password, although the header has the login.
-      const plain = { ...source, url: url.replace(/^https:\/\/[^/@]*@/, 'https://'), server };
-      return await new GitFetch(plain, login, { ...options, signing }).run();
+      const from = (one: string): Promise<RemoteContent> => {
+        // With a user in the URL, git would ask for a password, although the header has the login.
+        const plain = { ...source, url: one.replace(/^https:\/\/[^/@]*@/, 'https://'), server };
+        return new GitFetch(plain, login, { ...options, signing, isShared: sharedFor !== undefined }).run();
+      };
+      return await from(address).catch((error: unknown) => {
+        if (!(error instanceof Redirected) || other === undefined) throw error;
+        return from(other);
+      });
     },
   };
 }
+
+/** Git would send a shared login wherever a redirect on the same host leads, so it follows none. But GitLab redirects to add `.git`. */
+function addressesBelow(sharedFor: string, url: string): string[] {
+  const withEnding = url.replace(/(?:\.git)?\/*$/, '.git');
+  return [...new Set([url, withEnding].flatMap((one) => below(sharedFor, one) ?? []))];
+}
+
+class Redirected extends SourceError {}
 
 /** A commit, and the branch, tag or commit that led to it. */
 interface Target {
@@ -93,6 +110,8 @@ interface Target {
 }
 
 interface GitOptions extends FetchOptions {
+  /** The login is a shared one. */
+  isShared: boolean;
   /** A commit can never get a signature later, so one that was refused is not fetched again. */
   signing: { trust: Trust; refused?: { commit: string; error: Untrusted } } | undefined;
 }
@@ -306,6 +325,7 @@ class GitFetch {
     const { folder } = this.#options;
     const authorization = authorizationOf(this.#credentials);
     const config: Record<string, string> = { ...OPTIONS };
+    if (this.#options.isShared) config['http.followRedirects'] = 'false';
     if (tunnel !== undefined) config['http.proxy'] = tunnel.url;
     if (authorization !== undefined) config[`http.${url}.extraHeader`] = `Authorization: ${authorization}`;
     if (tunnel !== undefined) {
@@ -344,19 +364,24 @@ class GitFetch {
       (isOfTls ? tlsRemedy(reported) : undefined) ??
       REMEDIES.find(([pattern]) => pattern.test(reported))?.[1] ??
       'check the URL and the network';
-    const why = firstLine(this.#redaction.apply(reported));
-    return new SourceError(`${this.#source.url} cannot be fetched: ${why}: ${remedy}`);
+    const failed = `${this.#source.url} cannot be fetched: ${firstLine(this.#redaction.apply(reported))}`;
+    if (this.#options.isShared && /returned error: 30\d/.test(reported))
+      return new Redirected(
+        `${failed}: a shared login follows no redirect. If the repository was renamed, set the URL to its new address`,
+      );
+    if (DENIED.test(reported) && authorizationOf(this.#credentials) === undefined && isOfTls)
+      return new LoginNeeded(`${failed}: ${ADD_A_LOGIN}`);
+    return new SourceError(`${failed}: ${remedy}`);
   }
 }
+
+const DENIED = /Authentication failed|could not read Username|Permission denied|error: 40[13]/i;
 
 /** What to do, by what git reports. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/^the proxy /, 'check HTTPS_PROXY and NO_PROXY'],
   [/ENOENT|git: not found/, 'install git where the controller runs'],
-  [
-    /Authentication failed|could not read Username|Permission denied|error: 40[13]/i,
-    'correct the Secret that spec.source.git.secretRef names',
-  ],
+  [DENIED, 'correct the Secret that spec.source.git.secretRef names'],
   [/Host key verification failed/i, 'add the key of the server to known_hosts in the Secret'],
   [/certificate/i, 'add the certificate authority of the server to the Secret as ca.crt'],
   [/not found|does not exist/i, 'correct the URL, or add the credentials for it'],

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import type { Release } from '../../api/release.ts';
 import { defined } from '../../engine/objects/value.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
+import { leadsBelow } from '../../engine/source/below.ts';
+import { LoginNeeded, SourceError } from '../../engine/source/fetched.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
 import { WebAgent } from '../../runtime/web/agent.ts';
 import { type Answer, follow, headerOf, InsecureRedirect } from '../../runtime/web/exchange.ts';
@@ -13,7 +14,7 @@ import {
   type SourceSecret,
 } from './credentials.ts';
 import { headOf } from '../../runtime/files/head.ts';
-import { refusalText, strangerText, tlsRemedy } from './refusals.ts';
+import { ADD_A_LOGIN, refusalText, strangerText, tlsRemedy } from './refusals.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { basicLoginOf } from '../../runtime/web/proxy.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
@@ -51,11 +52,18 @@ export async function downloadSignature(remote: RemoteFile, options: FetchOption
   return answer.isCut ? { flaw: 'oversized' } : await readFile(file);
 }
 
-function refused({ url, credentials }: RemoteFile, answer: Answer): SourceError {
-  return new SourceError(
-    `${publicUrl(url)} cannot be fetched: the server answered with status ${refusalText(answer, credentials)}`,
-    { retryAfterMs: retryAfterMs(answer.headers['retry-after']) },
-  );
+function refused({ url, credentials = {}, sharing }: RemoteFile, answer: Answer): SourceError {
+  const failed = `${publicUrl(url)} cannot be fetched: the server answered with status`;
+  const isDenied = answer.status === 401 || answer.status === 403;
+  if (isDenied && sharing?.below !== undefined && !leadsBelow(sharing.below, answer.url))
+    return new SourceError(
+      `${failed} ${answer.status}: ${publicUrl(placeOf(answer))} is outside of ${sharing.below}, and so gets no login: use a secretRef, or ask an administrator for a shorter url`,
+    );
+  if (answer.status === 401 && sharing !== undefined && authorizationOf(credentials) === undefined)
+    return new LoginNeeded(`${failed} 401: ${ADD_A_LOGIN}`);
+  return new SourceError(`${failed} ${refusalText(answer, credentials)}`, {
+    retryAfterMs: retryAfterMs(answer.headers['retry-after']),
+  });
 }
 
 const fileIn = ({ folder }: FetchOptions): string => join(folder, 'download');
@@ -65,6 +73,8 @@ export interface RemoteFile {
   /** The digest that the file must have. */
   digest: string | undefined;
   credentials?: SourceCredentials;
+  /** Set if it may have a shared login, with the URL of that if it has one. */
+  sharing?: { below: string | undefined };
   /** The Accept header. */
   accept?: string;
   /** What to do if the file has another digest. */
@@ -106,7 +116,7 @@ export async function download(remote: RemoteFile, options: FetchOptions): Promi
 const placeOf = ({ url }: Answer): string => url.origin + url.pathname;
 
 async function get(
-  { url, credentials = {}, accept }: RemoteFile,
+  { url, credentials = {}, accept, sharing }: RemoteFile,
   { last, networks, signal, file }: FetchOptions & { file: string },
   maxBytes = MAX_DOWNLOAD,
 ): Promise<Answer> {
@@ -115,11 +125,20 @@ async function get(
   const { etag } = last ?? {};
   const headers = defined({ 'user-agent': 'convoy', accept, 'if-none-match': etag });
   const own = { origin: new URL(url).origin, authorization: defined({ authorization }) };
+  const top = sharing?.below;
+  // A client certificate is a login, too.
+  const outside =
+    top === undefined
+      ? undefined
+      : {
+          has: (one: URL): boolean => !leadsBelow(top, one),
+          agent: new WebAgent({ networks, tls: defined({ ca: credentials.ca }) }),
+        };
   try {
     return await follow(
       agent,
       { method: 'GET', url: new URL(url), headers, signal, maxBytes, into: file },
-      own,
+      { ...own, outside },
     );
   } catch (error) {
     if (!(error instanceof NoResponse || error instanceof InsecureRedirect)) throw error;
@@ -131,6 +150,6 @@ async function get(
       cause: error,
     });
   } finally {
-    await agent.destroy();
+    await Promise.all([agent.destroy(), outside?.agent.destroy()]);
   }
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Release } from '../../api/release.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
+import { LoginNeeded, SourceError } from '../../engine/source/fetched.ts';
 import { newest } from '../../engine/source/semver.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
 import { type Descriptor, digestOfTag, downloadBlob, getManifest, listTags } from '../registry/content.ts';
@@ -52,6 +52,8 @@ export function ociRemote(
         const remedy = error.cause instanceof NoResponse ? tlsRemedy(error.cause.message) : undefined;
         const message =
           remedy === undefined ? error.message : error.message.replace(/ – .*$/, ` – ${remedy}`);
+        if ([401, 403].includes(error.status ?? 0) && (access.config ?? access.password) === undefined)
+          throw new LoginNeeded(`${message}, or a shared login of an administrator`, { cause: error });
         throw new SourceError(message, { cause: error, retryAfterMs: error.retryAfterMs });
       } finally {
         await registry.close();

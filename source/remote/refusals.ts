@@ -11,6 +11,10 @@ const REMEDIES: Readonly<Record<number, string>> = {
   429: 'Convoy retries automatically, and waits as long as the server asks',
 };
 
+/** For the kinds of sources that can have a shared login. */
+export const ADD_A_LOGIN =
+  'name a Secret with a login in secretRef, or ask an administrator for a shared login';
+
 const PRIVATE_BUCKET =
   'Convoy signs no requests, so a private bucket needs a presigned URL that has not expired, or source.flux';
 const OF_BUCKETS: Readonly<Record<number, string>> = {

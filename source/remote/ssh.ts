@@ -20,7 +20,7 @@ export async function sshVariables(
 ): Promise<Record<string, string>> {
   if (sshKey === undefined || knownHosts === undefined)
     throw new SourceError(
-      `${url} needs an ssh key: name a Secret in spec.source.git.secretRef, with the keys identity and known_hosts`,
+      `${url} needs an ssh key: name a Secret in spec.source.git.secretRef, with the keys identity and known_hosts, or ask an administrator for a shared login that has them`,
     );
   if (!HOST.test(hostname))
     throw new SourceError(`${url}: "${hostname}" is not a host name: correct the URL`);

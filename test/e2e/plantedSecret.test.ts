@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { API_VERSION } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { condition, NAME, rolloutIs, useReleases } from '../integration/controller/fixture.ts';
@@ -9,7 +9,10 @@ import { Repository } from '../sources/repository.ts';
 import { serveRepository } from '../sources/servedRepository.ts';
 import { testFolder } from '../sources/standIn.ts';
 import { Receiver } from '../support/receiver.ts';
-import { releasesPath } from '../support/releases.ts';
+import { SHARED_LOGIN } from '../../api/annotations.ts';
+import { CertificateAuthority } from '../controlplane/certificates.ts';
+import { GitServer } from '../sources/gitServer.ts';
+import { configMapYaml, readyMessage, releasesPath } from '../support/releases.ts';
 import { SEED, sized, someOf } from '../support/size.ts';
 import { Marker } from './planted/marker.ts';
 import { type Version, WAYS_IN, withTokenInUrl } from './planted/waysIn.ts';
@@ -22,7 +25,11 @@ afterAll(async () => {
   vi.unstubAllEnvs();
   await receiver.stop();
 });
-const releases = useReleases(['--allow-loopback-clusters', '--allow-loopback-sources']);
+const releases = useReleases([
+  '--allow-loopback-clusters',
+  '--allow-loopback-sources',
+  '--leader-elect-namespace=default',
+]);
 const convoy = useConvoy(releases.cluster);
 const marker = new Marker(SEED);
 
@@ -187,6 +194,59 @@ test(`No part of a token in a URL is shown (CONVOY_TEST_SEED=${SEED})`, async ()
   await releases.until(hasFailed);
   const all = await commands(folder, sized({ short: /^release (?:status|why)$/, long: /./ }));
   await expectHidden('in spec.source', all, await dashboardIfLong());
+});
+
+test(`No part of a shared login is shown, also if its server quotes it (CONVOY_TEST_SEED=${SEED})`, async () => {
+  const { api } = releases.cluster;
+  const ca = await CertificateAuthority.create(await testFolder());
+  let quotes = false;
+  const { url } = await GitServer.start(repository.root, {
+    ...{ ca, login: `robot:${marker.text}` },
+    before: ({ headers }, response) => {
+      if (quotes)
+        response
+          .writeHead(403, { 'content-type': 'text/plain' })
+          .end(`${marker.text} ${headers.authorization}`);
+      return quotes;
+    },
+  });
+  const path = '/api/v1/namespaces/default/secrets';
+  await api.must('POST', path, {
+    metadata: { name: 'planted', labels: { [SHARED_LOGIN]: 'true' } },
+    stringData: {
+      type: 'git',
+      url,
+      namespaces: releases.namespace,
+      username: 'robot',
+      password: marker.text,
+      'ca.crt': ca.pem,
+    },
+  });
+  onTestFinished(async () => void (await api.must('DELETE', `${path}/planted`)));
+  await releases.createSecret('chat', { url: receiver.url('/chat'), token: 'a' });
+  git = { url: `${url}/shop.git` };
+  const folder = await publish({ files: { 'a.yaml': configMapYaml('a') }, content: {} });
+  await releases.until(rolloutIs('Succeeded'));
+  const shown = await commands(
+    folder,
+    sized({ short: /^release (?:status|why)$/, long: /^(?:release (?:status|why|diff|get)|doctor)$/ }),
+  );
+  expect(Object.values(shown).join()).toContain('the shared login planted');
+  await expectHidden('with a shared login', shown, await dashboardIfLong());
+
+  quotes = true;
+  await releases.patch({ spec: { source: { git: { commit: null, branch: 'main' } } } });
+  expect(readyMessage(await releases.ready('SourceFailed'))).toContain('the shared login planted');
+  await api.must('PATCH', `${path}/planted`, {
+    stringData: { url: `https://robot:${encodeURIComponent(marker.text)}@localhost` },
+  });
+  const event = await api.waitFor(
+    '/apis/events.k8s.io/v1/namespaces/default/events',
+    ({ reason, note }) => reason === 'SharedLoginInvalid' && String(note).includes('planted'),
+  );
+  await expectHidden('when it fails', await commands(folder, /^release why$/), {
+    event: JSON.stringify(event),
+  });
 });
 
 test('No part of a value of --set is shown: not in the Release, the notes or the printed values', async () => {

@@ -19,6 +19,8 @@ export interface GitServerOptions {
   protocol?: 'v0' | 'dumb';
   /** For benchmarks, which run outside of a test. */
   atEnd?: (stop: () => Promise<void>) => void;
+  /** Sees each request first. @returns true if it has answered */
+  before?: (request: IncomingMessage, response: ServerResponse) => boolean;
   /** Further options of TLS. */
   tls?: ServerOptions;
 }
@@ -35,12 +37,13 @@ export class GitServer {
 
   static async start(
     root: string,
-    { ca, login, address = PROXIED_HOST, protocol, tls, atEnd = onTestFinished }: GitServerOptions,
+    { ca, login, address = PROXIED_HOST, protocol, tls, before, atEnd = onTestFinished }: GitServerOptions,
   ): Promise<GitServer> {
     const server = createServer({ ...(await ca.issueServer(['localhost'], ['127.0.0.1', address])), ...tls });
     const started = new GitServer(server);
     server.on('request', (request, response) => {
       started.received.push(`${request.method ?? ''} ${request.url ?? ''}`);
+      if (before?.(request, response) === true) return;
       const isAllowed =
         login === undefined ||
         request.headers.authorization === `Bearer ${login}` ||

@@ -1,3 +1,4 @@
+import { clusterKey } from '../../api/clusterRef.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { type KubeObject, metadataWith } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
@@ -11,7 +12,7 @@ interface CachedRelease extends KubeObject {
   mutations: readonly Mutation[];
   /** User name of the ServiceAccount that the Release acts as. */
   user: string;
-  /** Name of the Cluster; undefined: the cluster of the controller. */
+  /** `namespace/name` of the Cluster; undefined: the cluster of the controller. */
   cluster: string | undefined;
   isAssessed: boolean;
 }
@@ -56,13 +57,12 @@ export class ReleaseCache {
     return [...this.#byLabels.values()];
   }
 
-  /** Returns the names of the Releases on a Cluster, without those that are being deleted. */
-  onCluster(namespace: string, cluster: string): string[] {
-    return [...this.#byLabels.values()]
-      .filter(({ metadata, cluster: own }) => metadata.namespace === namespace && own === cluster)
-      .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
-      .map(({ metadata }) => metadata.name)
-      .sort();
+  /** The Releases that name a Cluster, without those that are being deleted. */
+  onCluster(namespace: string, name: string): KubeObject[] {
+    return this.list().filter(
+      ({ metadata, cluster }) =>
+        cluster === `${namespace}/${name}` && metadata.deletionTimestamp === undefined,
+    );
   }
 }
 
@@ -75,7 +75,7 @@ function trimmed(release: Release): CachedRelease {
     metadata: metadataWith(metadata, ['namespace', 'uid', 'resourceVersion', 'deletionTimestamp', 'labels']),
     mutations: (spec.mutations ?? []).filter(({ type }) => type === 'syncWave'),
     user: serviceAccountUser(release),
-    cluster: spec.clusterRef?.name,
+    cluster: clusterKey(release),
     isAssessed: spec.healthAssessment !== undefined,
   };
 }

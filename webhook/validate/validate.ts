@@ -1,4 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Cluster } from '../../api/cluster.ts';
+import { admits } from '../../api/clusterRef.ts';
 import { firstLines } from '../../api/text.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
@@ -126,11 +128,18 @@ async function validateDeletion(
 ): Promise<AdmissionDecision> {
   const { kind, namespace, name } = request;
   if (kind.kind !== 'Cluster') return ALLOWED;
-  const users = releases.onCluster(namespace, name);
+  const cluster = { ...(request.oldObject as Cluster | undefined), metadata: { namespace, name } };
+  const users = releases
+    .onCluster(namespace, name)
+    .map(({ metadata }) => ({ namespace: metadata.namespace ?? '', name: metadata.name }))
+    .filter((user) => admits(cluster, user.namespace));
   if (users.length === 0) return ALLOWED;
-  const named = (await access.mayRead(request, { ...RESOURCES.Release, namespace }))
-    ? `Release ${firstLines(users, MAX_RELEASES).join(', ')}`
-    : 'Releases';
+  const listed = (names: string[]): string => firstLines([...new Set(names)].sort(), MAX_RELEASES).join(', ');
+  const named = users.some((user) => user.namespace !== namespace)
+    ? `Releases in ${listed(users.map((user) => user.namespace))}`
+    : (await access.mayRead(request, { ...RESOURCES.Release, namespace }))
+      ? `Release ${listed(users.map((user) => user.name))}`
+      : 'Releases';
   return {
     allowed: false,
     reason: 'Conflict',

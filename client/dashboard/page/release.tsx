@@ -26,11 +26,13 @@ function Page({ page }: { page: ReleasePage }) {
   const isCause = ({ kind, name }: TroubledObject): boolean =>
     row.cause?.startsWith(`${kind} ${name}: `) === true;
   const first = objects.find(isCause);
+  const cluster = row.place?.cluster ?? '';
   const lastLine = first?.logs.at(-1);
   return (
     <main>
       <nav>
         <Link to="/">Releases</Link> › {row.namespace} › <b>{row.name}</b>
+        {cluster !== '' && ` on Cluster ${cluster}`}
         {revision !== '' && (
           <span class="revision">
             revision {revision}
@@ -39,6 +41,7 @@ function Page({ page }: { page: ReleasePage }) {
                 , fetched <Since time={revisionAt} /> ago
               </>
             )}
+            {page.login !== undefined && ` with the shared login ${page.login}`}
           </span>
         )}
       </nav>

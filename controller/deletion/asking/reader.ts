@@ -1,6 +1,5 @@
 import { hash, randomUUID } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import type { Cluster } from '../../../api/cluster.ts';
 import { FLEET_MANAGER, RESOURCES } from '../../../api/group.ts';
 import { storeKey } from '../../../api/object.ts';
 import type { Release, Source } from '../../../api/release.ts';
@@ -22,7 +21,7 @@ import { inputNameOf, sourceInputs } from '../../../engine/waves/inputs.ts';
 import { isAlreadyExists, unless } from '../../../kube/transport/errors.ts';
 import { fetchAlone, type Fetcher, fetchWhole } from '../../../source/pipeline/fetch.ts';
 import { fetchValues, fetchVariables } from '../../../source/read/read.ts';
-import { expandSet } from '../../../source/sets/expandSet.ts';
+import { clustersIn, expandSet } from '../../../source/sets/expandSet.ts';
 import { readsOf } from '../../../source/sets/pin.ts';
 import { Halt } from '../../base/halt.ts';
 import { haltOf } from '../../base/haltOf.ts';
@@ -149,7 +148,8 @@ export class Reader {
       ...{ client, signal, download: this.#downloadFor(set, true) },
       search: (step) => services.renderer.search(set, step, signal),
       survey: (source, question) => services.renderer.survey(set, source, question, signal),
-      clusters: async () => (await client.listAll<Cluster>(RESOURCES.Cluster, { namespace })).items,
+      sharedLogins: services.sharedLogins,
+      clusters: (where) => clustersIn(where, where === namespace ? client : services.home.client),
     });
     const members = [...releases.values()];
     knownMembers.set(id, members);

@@ -1,3 +1,4 @@
+import { clusterKey } from '../../../api/clusterRef.ts';
 import { storeKey } from '../../../api/object.ts';
 import { labelledOwner } from '../../../api/ownership.ts';
 import type { Release } from '../../../api/release.ts';
@@ -118,12 +119,9 @@ function stoppedBy(release: Release): readonly string[] {
   return reasonOf(release) === 'OwnershipConflict' ? (release.status?.awaited ?? []) : [];
 }
 
-/** Releases of two namespaces count only on their own cluster: the server of a tenant's Cluster could send any UID. */
+/** Releases of two namespaces count only on their own cluster, or with one Cluster: the server of a tenant's Cluster could send any UID. */
 function areRelated(one: Release, other: Release): boolean {
-  return (
-    one.metadata.namespace === other.metadata.namespace ||
-    (one.spec.clusterRef ?? other.spec.clusterRef) === undefined
-  );
+  return one.metadata.namespace === other.metadata.namespace || clusterKey(one) === clusterKey(other);
 }
 
 function othersThan(release: Release, all: readonly Release[]): Release[] {

@@ -1,5 +1,6 @@
 // Finds the Releases that a removed Release is in the way of, from what the watches show (docs/reference/deletion.md, "Warnings").
 import { isDeepStrictEqual } from 'node:util';
+import { clusterKey } from '../../../api/clusterRef.ts';
 import { MAX_WARNINGS } from '../../../api/limits.ts';
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
@@ -63,8 +64,7 @@ export class Overlaps {
   of(release: Release, check: Check | undefined): Overlap[] {
     const { uid } = release.metadata;
     const isRival = (other: Release): boolean =>
-      other.spec.clusterRef?.name === release.spec.clusterRef?.name &&
-      (other.spec.clusterRef === undefined || other.metadata.namespace === release.metadata.namespace) &&
+      clusterKey(other) === clusterKey(release) &&
       other.metadata.deletionTimestamp === undefined &&
       this.graceOf(other) === undefined;
     const ofRivals =

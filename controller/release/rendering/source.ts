@@ -51,6 +51,7 @@ export function stepsFor({ services, signal }: ReleaseRun, release: Release): Om
   const { renderer } = services;
   return {
     client: services.sourceReader,
+    sharedLogins: services.sharedLogins,
     search: (step) => renderer.search(release, step, signal),
     typeIn: (source) => renderer.survey(release, source, { type: release.spec.content?.path ?? '.' }, signal),
     missingIn: (source) => renderer.missingIn(release, source, signal),

@@ -12,6 +12,9 @@ export const ACCESS_LABEL = `${PREFIX}cluster-access`;
 /** On the account, so that a later run needs no `--grant`. */
 export const GRANT_NOTE = `${PREFIX}grant`;
 
+/** On the account: the namespaces of `--team`, which a later run keeps as long as the Cluster lists them. */
+export const TEAMS_NOTE = `${PREFIX}teams`;
+
 const RBAC = 'rbac.authorization.k8s.io';
 const READS = ['get', 'list', 'watch'];
 /** What the controller reads and the role `view` lacks. Not Secrets: the token would then open those of all namespaces. */
@@ -27,7 +30,13 @@ export interface Access {
   account: string;
   /** The namespace of the Cluster and its Releases, on both clusters. */
   namespace: string;
+  /** The other namespaces whose Releases use it. */
+  teams: readonly string[];
   grant: Grant;
+}
+
+export function namespacesOf({ namespace, teams }: Pick<Access, 'namespace' | 'teams'>): string[] {
+  return [...new Set([namespace, ...teams])];
 }
 
 /**
@@ -39,8 +48,9 @@ export function accountName(namespace: string, namespaceUid: string, cluster: st
   return `${shortened(`convoy-${namespace}-${cluster.replaceAll('.', '-')}`, 54)}-${hash}`;
 }
 
-/** The account of the controller. It may read, to watch health, and writes only as a ServiceAccount of the namespace. */
-export function accountObjects({ account, namespace, grant }: Access): KubeObject[] {
+/** The account of the controller. It may read, to watch health, and writes only as a ServiceAccount of the namespaces. */
+export function accountObjects(access: Access): KubeObject[] {
+  const { account, grant, teams } = access;
   const metadata = { name: account, labels: { [ACCESS_LABEL]: account } };
   const apiVersion = `${RBAC}/v1`;
   const subjects = [{ kind: 'ServiceAccount', name: account, namespace: ACCOUNT_NAMESPACE }];
@@ -55,7 +65,11 @@ export function accountObjects({ account, namespace, grant }: Access): KubeObjec
     {
       apiVersion: 'v1',
       kind: 'ServiceAccount',
-      metadata: { ...metadata, namespace: ACCOUNT_NAMESPACE, annotations: { [GRANT_NOTE]: grant } },
+      metadata: {
+        ...metadata,
+        namespace: ACCOUNT_NAMESPACE,
+        annotations: { [GRANT_NOTE]: grant, ...(teams.length > 0 && { [TEAMS_NOTE]: teams.join() }) },
+      },
     },
     { apiVersion, kind: 'ClusterRole', metadata, rules: reads },
     { apiVersion, kind: 'ClusterRoleBinding', metadata, ...bound('ClusterRole', account) },
@@ -65,21 +79,28 @@ export function accountObjects({ account, namespace, grant }: Access): KubeObjec
       metadata: { ...metadata, name: `${account}-view` },
       ...bound('ClusterRole', 'view'),
     },
-    { apiVersion, kind: 'Role', metadata: { ...metadata, namespace }, rules: [impersonates] },
-    { apiVersion, kind: 'RoleBinding', metadata: { ...metadata, namespace }, ...bound('Role', account) },
+    ...namespacesOf(access).flatMap((namespace) => [
+      { apiVersion, kind: 'Role', metadata: { ...metadata, namespace }, rules: [impersonates] },
+      { apiVersion, kind: 'RoleBinding', metadata: { ...metadata, namespace }, ...bound('Role', account) },
+    ]),
   ];
 }
 
 /** The ServiceAccount of the Releases and its rights, as `install` creates them. All Clusters of the namespace share them. */
-export function deployerObjects({ namespace, grant }: Access): KubeObject[] {
+export function deployerObjects(access: Access): KubeObject[] {
   const name = DEFAULTS.serviceAccountName;
-  const bindings = grantObjects(grant, [namespace], SETTINGS).filter(({ metadata }) =>
+  const bindings = grantObjects(access.grant, namespacesOf(access), SETTINGS).filter(({ metadata }) =>
     metadata.name.startsWith(`convoy-${name}`),
   );
-  return [{ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } }, ...bindings];
+  const accounts = namespacesOf(access).map((namespace) => ({
+    apiVersion: 'v1',
+    kind: 'ServiceAccount',
+    metadata: { name, namespace },
+  }));
+  return [...accounts, ...bindings];
 }
 
 /** The bindings that another grant would have given to the Releases. */
-export function otherGrants({ namespace, grant }: Access): KubeObject[] {
-  return replacedBindings(grant, [namespace], SETTINGS);
+export function otherGrants(access: Access): KubeObject[] {
+  return replacedBindings(access.grant, namespacesOf(access), SETTINGS);
 }

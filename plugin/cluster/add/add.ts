@@ -3,7 +3,7 @@ import type { Cluster } from '../../../api/cluster.ts';
 import { type Grant, GRANTS, grantText } from '../../../engine/installation/grants.ts';
 import { findLive } from '../../../kube/find.ts';
 import { NAMESPACES, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
-import { KubeError } from '../../../kube/transport/errors.ts';
+import { isForbidden, KubeError, unless } from '../../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../../cli/command.ts';
 import { explain } from '../../../client/base/explain.ts';
 import { interruptible } from '../../cli/live.ts';
@@ -18,8 +18,22 @@ import {
   withSession,
 } from '../../../client/session/session.ts';
 import { span } from '../../../client/text/span.ts';
-import { type Access, ACCOUNT_NAMESPACE, accountName, GRANT_NOTE } from './access.ts';
-import { labelsOf, requireHomeRights, requireTargetRights, requireUsable, seesController } from './checks.ts';
+import {
+  type Access,
+  ACCOUNT_NAMESPACE,
+  accountName,
+  GRANT_NOTE,
+  namespacesOf,
+  TEAMS_NOTE,
+} from './access.ts';
+import {
+  checkTeams,
+  labelsOf,
+  requireHomeRights,
+  requireTargetRights,
+  requireUsable,
+  seesController,
+} from './checks.ts';
 import { ChangedMeanwhile, type Entry, Home, notesOf, type Registered } from './home.ts';
 import { type Address, kubeconfigText, requireHttps } from './kubeconfig.ts';
 import { Target } from './target.ts';
@@ -57,6 +71,7 @@ export const clusterAdd: Command = async (call) => {
       'set it in the kubeconfig instead, and select the contexts with --context and --target-context',
     );
   const labels = labelsOf(flags.labels);
+  checkTeams(flags.teams);
   if (flags.server !== undefined) requireHttps(flags.server, '--server');
   // These flags select the identity on the cluster of the controller.
   const theirs = { ...inContext(flags, context), as: undefined, asGroups: [] };
@@ -81,8 +96,13 @@ async function planOf(
   const home = new Home(client, namespace, name);
   const before = await home.read();
   const account = accountName(namespace, await uidOf(session, namespace), name);
+  const namespaces = [...new Set([...(before.cluster?.spec?.namespaces ?? []), ...flags.teams])];
+  // Whoever could add a namespace to the list must not get rights from the next run of an administrator.
+  const earlier = await onTarget(call, () => earlierAccess(there, account));
+  const teams = namespaces.filter((team) => flags.teams.includes(team) || earlier.teams.includes(team));
+  const served = namespacesOf({ namespace, teams });
   const target = await onTarget(call, async () => {
-    await requireTargetRights(there, namespace);
+    await requireTargetRights(there, served);
     return await uidOf(there, ACCOUNT_NAMESPACE);
   });
   requireUsable(home, before, { target, isManaged, force: flags.force });
@@ -93,9 +113,9 @@ async function planOf(
     tlsServerName: flags.tlsServerName ?? kept?.tlsServerName,
   };
   requireHttps(address.server ?? there.server, `the server of the context ${flags.targetContext ?? ''}`);
-  const grant = flags.grant ?? (await earlierGrant(there, account)) ?? (await askedGrant(call, namespace));
-  const entry = { key: `token-${randomBytes(4).toString('hex')}`, target, labels };
-  return { home, before, there, address, entry, access: { account, namespace, grant } };
+  const grant = flags.grant ?? earlier.grant ?? (await askedGrant(call, served.join(', ')));
+  const entry = { key: `token-${randomBytes(4).toString('hex')}`, target, labels, namespaces };
+  return { home, before, there, address, entry, access: { account, namespace, teams, grant } };
 }
 
 async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal): Promise<number> {
@@ -119,7 +139,7 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
             `Warning: Releases keep the rights of ${binding}: another Cluster or tool has granted them.\n`,
           );
         await target.untilAllowed(note);
-        return `Releases may ${grantText(access.grant, access.namespace)}`;
+        return `Releases may ${grantText(access.grant, namespacesOf(access).join(', '))}`;
       }),
     );
     let text = '';
@@ -188,9 +208,19 @@ async function uidOf({ client }: Session, namespace: string): Promise<string> {
   });
 }
 
-async function earlierGrant({ client }: Session, name: string): Promise<Grant | undefined> {
-  const account = await findLive(client, SERVICE_ACCOUNTS, { namespace: ACCOUNT_NAMESPACE, name });
-  return GRANTS.find((grant) => grant === account?.metadata.annotations?.[GRANT_NOTE]);
+/** What an earlier run has noted. A missing right is reported later, with the others. */
+async function earlierAccess(
+  { client }: Session,
+  name: string,
+): Promise<{ grant: Grant | undefined; teams: string[] }> {
+  const account = await findLive(client, SERVICE_ACCOUNTS, { namespace: ACCOUNT_NAMESPACE, name }).catch(
+    unless(isForbidden),
+  );
+  const notes = account?.metadata.annotations ?? {};
+  return {
+    grant: GRANTS.find((grant) => grant === notes[GRANT_NOTE]),
+    teams: notes[TEAMS_NOTE]?.split(',') ?? [],
+  };
 }
 
 async function askedGrant(call: Invocation, namespace: string): Promise<Grant> {
@@ -212,8 +242,11 @@ function tooLate({ at }: Home, timeoutMs: number): CliProblem {
 function closingText({ home: { at }, before, access }: Plan): string {
   const lines = [
     `Cluster ${at.name} is ready. To apply a Release in ${at.namespace} there, give it spec.clusterRef: {name: ${at.name}}`,
+    access.teams.length > 0 &&
+      `For a Release in ${access.teams.join(', ')}: spec.clusterRef: {name: ${at.name}, namespace: ${at.namespace}}`,
     before.cluster?.spec?.paused === true && 'It is paused: nothing is applied until you remove spec.paused.',
-    access.grant === 'none' && `First grant rights to the ServiceAccount deployer in ${at.namespace} there.`,
+    access.grant === 'none' &&
+      `First grant rights to the ServiceAccount deployer in ${namespacesOf(access).join(', ')} there.`,
   ];
   return `\n${lines.filter((line) => line !== false).join('\n')}\n`;
 }

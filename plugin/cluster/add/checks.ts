@@ -1,4 +1,5 @@
 import { RESOURCES } from '../../../api/group.ts';
+import { NAMESPACE_ENTRY } from '../../../api/namespaceList.ts';
 import { keyProblem, labelValueProblem } from '../../../engine/admission/labels.ts';
 import { NAMESPACES, SECRETS, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
 import { CliProblem, usageProblem } from '../../../client/base/problem.ts';
@@ -24,6 +25,17 @@ export function labelsOf(texts: readonly string[]): Record<string, string> {
   );
 }
 
+/** @throws CliProblem */
+export function checkTeams(teams: readonly string[]): void {
+  for (const team of teams) {
+    const invalid = `invalid value ${JSON.stringify(team)} for --team`;
+    if (team === ACCOUNT_NAMESPACE)
+      throw usageProblem(invalid, 'name another namespace: this one has the token of the controller');
+    if (team.length > 63 || team.endsWith('*') || !new RegExp(NAMESPACE_ENTRY).test(team))
+      throw usageProblem(invalid, 'name one namespace, and repeat the flag for each other one');
+  }
+}
+
 export async function requireHomeRights({ client, namespace }: Session): Promise<void> {
   const lacking = await new Rights(client).lacking([
     { type: RESOURCES.Cluster, namespace, verbs: WRITE },
@@ -38,7 +50,7 @@ export async function requireHomeRights({ client, namespace }: Session): Promise
     });
 }
 
-export async function requireTargetRights({ client }: Session, namespace: string): Promise<void> {
+export async function requireTargetRights({ client }: Session, namespaces: readonly string[]): Promise<void> {
   const rbac = (plural: string, where: string, more: readonly string[]): Need => ({
     type: { group: 'rbac.authorization.k8s.io', plural },
     namespace: where,
@@ -46,7 +58,7 @@ export async function requireTargetRights({ client }: Session, namespace: string
   });
   const lacking = await new Rights(client).lacking([
     { type: NAMESPACES, namespace: '', verbs: ['get'] },
-    { type: SERVICE_ACCOUNTS, namespace, verbs: WRITE },
+    ...namespaces.map((namespace) => ({ type: SERVICE_ACCOUNTS, namespace, verbs: WRITE })),
     { type: SERVICE_ACCOUNTS, namespace: ACCOUNT_NAMESPACE, verbs: WRITE },
     { type: SECRETS, namespace: ACCOUNT_NAMESPACE, verbs: [...WRITE, 'list', 'watch', 'delete'] },
     {
@@ -56,8 +68,10 @@ export async function requireTargetRights({ client }: Session, namespace: string
     },
     rbac('clusterroles', '', ['bind', 'escalate']),
     rbac('clusterrolebindings', '', ['delete']),
-    rbac('roles', namespace, ['bind', 'escalate']),
-    rbac('rolebindings', namespace, ['delete']),
+    ...namespaces.flatMap((namespace) => [
+      rbac('roles', namespace, ['bind', 'escalate']),
+      rbac('rolebindings', namespace, ['delete']),
+    ]),
   ]);
   if (lacking.length > 0)
     throw new CliProblem('you lack the rights to create accounts and roles', {

@@ -45,6 +45,8 @@ export interface Entry {
   text: string;
   target: string;
   labels: Record<string, string>;
+  /** For `spec.namespaces`. */
+  namespaces: string[];
 }
 
 /**
@@ -79,15 +81,30 @@ export class Home {
       await this.#client.create(SECRETS, { apiVersion: 'v1', kind: 'Secret', metadata, data }, options);
     } else await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch: { data } }, options);
     const kubeconfig = { secretRef: { name: this.secretAt.name, key: entry.key } };
-    if (before.cluster !== undefined) return await this.#point(before.cluster, kubeconfig, dryRun);
-    const metadata = { ...this.at, labels: entry.labels };
-    const cluster: Cluster = { apiVersion: API_VERSION, kind: 'Cluster', metadata, spec: { kubeconfig } };
-    return await this.#client.create(RESOURCES.Cluster, cluster, options);
+    const { namespaces, labels } = entry;
+    const spec = { kubeconfig, ...(namespaces.length > 0 && { namespaces }) };
+    const cluster: Cluster = {
+      apiVersion: API_VERSION,
+      kind: 'Cluster',
+      metadata: { ...this.at, labels },
+      spec,
+    };
+    const written = await (before.cluster === undefined
+      ? this.#client.create(RESOURCES.Cluster, cluster, options)
+      : this.#point(before.cluster, spec, dryRun));
+    if (namespaces.length === 0 || written.spec?.namespaces !== undefined) return written;
+    throw new CliProblem('this installation of Convoy is too old for --team', {
+      hints: ['upgrade it first: kubectl convoy upgrade'],
+    });
   }
 
   /** Makes the Cluster use the kubeconfig that it had before, and removes the new one. */
   async restore(registered: Cluster, before: Cluster, key: string): Promise<void> {
-    await this.#point(registered, before.spec?.kubeconfig, false);
+    await this.#point(
+      registered,
+      { kubeconfig: before.spec?.kubeconfig, namespaces: before.spec?.namespaces },
+      false,
+    );
     const patch = { data: { [key]: null } };
     await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch }, { fieldManager });
   }
@@ -125,11 +142,11 @@ export class Home {
   }
 
   /** Of two commands at the same time only one gets past this, so neither revokes the token that is in use. */
-  async #point(seen: Cluster, kubeconfig: object | undefined, dryRun: boolean): Promise<Cluster> {
+  async #point(seen: Cluster, fields: object, dryRun: boolean): Promise<Cluster> {
     const { spec } = await this.#unchanged(seen);
     const patch = [
       { op: 'test', path: '/metadata/generation', value: seen.metadata.generation },
-      { op: 'add', path: '/spec', value: { ...spec, kubeconfig } },
+      { op: 'add', path: '/spec', value: { ...spec, ...fields } },
     ];
     const options = { fieldManager, dryRun };
     return await this.#client.patch<Cluster>(RESOURCES.Cluster, this.at, { type: 'json', patch }, options);

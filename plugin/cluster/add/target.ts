@@ -15,6 +15,7 @@ import {
   ACCOUNT_NAMESPACE,
   accountObjects,
   deployerObjects,
+  namespacesOf,
   otherGrants,
 } from './access.ts';
 import type { Issued } from './kubeconfig.ts';
@@ -36,14 +37,16 @@ export class Target {
     this.#manager = `kubectl-${access.account}`;
   }
 
-  /** Creates the namespace, the accounts and their rights. @throws Refused */
+  /** Creates the namespaces, the accounts and their rights. @throws Refused */
   async grant({ dryRun }: { dryRun: boolean }): Promise<void> {
-    const { namespace } = this.#access;
-    const isNew = (await findLive(this.#client, NAMESPACES, { name: namespace })) === undefined;
-    if (isNew)
-      await this.#apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }, dryRun);
+    const created = new Set<string | undefined>();
+    for (const name of namespacesOf(this.#access)) {
+      if ((await findLive(this.#client, NAMESPACES, { name })) !== undefined) continue;
+      await this.#apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, dryRun);
+      created.add(name);
+    }
     for (const object of [...accountObjects(this.#access), ...deployerObjects(this.#access)])
-      if (!(dryRun && isNew && object.metadata.namespace === namespace)) await this.#apply(object, dryRun);
+      if (!(dryRun && created.has(object.metadata.namespace))) await this.#apply(object, dryRun);
   }
 
   /** Takes back what an earlier run has granted. @returns the bindings that stay, because others have created them, too */
@@ -69,14 +72,24 @@ export class Target {
 
   /** Waits until the rights have effect, which takes a moment with several API servers. */
   async untilAllowed(note: Note): Promise<void> {
-    const { account, namespace, grant } = this.#access;
+    const { account, grant } = this.#access;
     const name = DEFAULTS.serviceAccountName;
     const controller = `system:serviceaccount:${ACCOUNT_NAMESPACE}:${account}`;
-    const deployer = `system:serviceaccount:${namespace}:${name}`;
     const needs = [
-      { user: controller, verb: 'impersonate', resource: 'serviceaccounts', namespace, name },
       { user: controller, verb: 'watch', resource: 'serviceaccounts' },
-      ...(grant === 'none' ? [] : [{ user: deployer, verb: 'patch', resource: 'configmaps', namespace }]),
+      ...namespacesOf(this.#access).flatMap((namespace) => [
+        { user: controller, verb: 'impersonate', resource: 'serviceaccounts', namespace, name },
+        ...(grant === 'none'
+          ? []
+          : [
+              {
+                user: `system:serviceaccount:${namespace}:${name}`,
+                verb: 'patch',
+                resource: 'configmaps',
+                namespace,
+              },
+            ]),
+      ]),
     ];
     for (const { user, ...resourceAttributes } of needs)
       while (!(await isAllowed(this.#client, { user, resourceAttributes }))) {

@@ -1,6 +1,8 @@
 // The Release that follows the folder of `import --write` in Git.
 import { basename } from 'node:path';
 import type { Release, Source } from '../../../api/release.ts';
+import { shareStep } from '../../../engine/import/argoLogins.ts';
+import { below as belowUrl } from '../../../engine/source/below.ts';
 import type { Finding } from '../../../engine/import/fields.ts';
 import { copySecretsStep, type Imported } from '../../../engine/import/imported.ts';
 import { DEFAULT_INSTALL_NAMESPACE } from '../../../engine/installation/installation.ts';
@@ -44,7 +46,11 @@ export function rootOf(
       ? []
       : [copySecretsStep([secret.name], namespace, NAMESPACE)];
   });
-  const findings = findingsOf(git, top !== undefined && url !== undefined);
+  const shared = (like?.one.sharedLogins ?? []).filter(
+    (login) => secretRef === undefined && login.type === 'git' && belowUrl(login.url, git.url) !== undefined,
+  );
+  prepare.push(...shared.map((login) => shareStep(login, [NAMESPACE])));
+  const findings = findingsOf(git, top !== undefined && url !== undefined, shared.length > 0);
   return { from: { object: release, file: '' }, release, findings, steps: { prepare } };
 }
 
@@ -62,14 +68,18 @@ function followerOf(git: NonNullable<Source['git']>, path: string): Release {
   };
 }
 
-function findingsOf({ url, secretRef }: NonNullable<Source['git']>, isKnown: boolean): Finding[] {
+function findingsOf(
+  { url, secretRef }: NonNullable<Source['git']>,
+  isKnown: boolean,
+  isShared: boolean,
+): Finding[] {
   if (!isKnown) {
     const why =
       'the folder is not in a checkout with a remote: write the address of its repository, and its path there';
     return [{ field: 'spec.source.git.url, spec.content.path', fate: 'edit', why }];
   }
   const why = 'a repository over ssh needs a Secret with a key: create it, and name it here';
-  return url.startsWith('http') || secretRef !== undefined
+  return url.startsWith('http') || secretRef !== undefined || isShared
     ? []
     : [{ field: 'spec.source.git.secretRef', fate: 'edit', why }];
 }

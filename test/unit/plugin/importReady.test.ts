@@ -92,23 +92,39 @@ test.each([
   expect(stdout).toContain(says);
 });
 
-test('A step copies the key of a repository, and the output does not have it', async () => {
-  const secret = {
-    apiVersion: 'v1',
-    kind: 'Secret',
-    metadata: {
-      name: 'git',
-      namespace: 'argocd',
-      labels: { 'argocd.argoproj.io/secret-type': 'repo-creds' },
-    },
-    stringData: { url: 'git@git.example:team', sshPrivateKey: 'the-key' },
-  };
+function argoLogin(type: string, stringData: object) {
+  const metadata = { name: 'git', namespace: 'argocd', labels: { 'argocd.argoproj.io/secret-type': type } };
+  return JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata, stringData });
+}
+
+test.each([
+  ['repository', 'git@git.example:team/repo.git'],
+  ['repo-creds', 'git@git.example:te'],
+])('A step copies the key of the %s %s, and the output does not have it', async (type, url) => {
   const { releases, stdout } = await imported({
     'cluster/a.yaml': app('web', { repoURL: 'git@git.example:team/repo.git' }),
-    'cluster/secret.yaml': JSON.stringify(secret),
+    'cluster/secret.yaml': argoLogin(type, { url, sshPrivateKey: 'the-key' }),
   });
   expect(releases.get('web')?.spec.source.git?.secretRef).toEqual({ name: 'git-login' });
   expect(stdout).toContain('| kubectl -n apps create secret generic git-login');
+  expect(stdout).not.toContain('the-key');
+});
+
+test('The login for a prefix becomes a shared login, for the namespaces that use it', async () => {
+  const to = (namespace: string, name: string, repoURL: string) =>
+    app(name, { repoURL }).replaceAll('apps', namespace);
+  const { releases, stdout } = await imported({
+    'cluster/a.yaml':
+      to('shop', 'web', 'git@git.example:team/repo.git') +
+      to('mail', 'smtp', 'ssh://git@git.example/team/mail.git') +
+      to('docs', 'wiki', 'https://git.example/public/wiki.git'),
+    'cluster/secret.yaml': argoLogin('repo-creds', { url: 'git@git.example:team', sshPrivateKey: 'the-key' }),
+  });
+  expect(releases.get('web')?.spec.source.git?.secretRef).toBeUndefined();
+  expect(stdout.match(/ create secret generic \S+/g)).toEqual([' create secret generic git-login']);
+  expect(stdout).toMatch(
+    /"url": "git@git.example:team".* " mail shop".*-n convoy-system patch secret git-login/,
+  );
   expect(stdout).not.toContain('the-key');
 });
 

@@ -1,0 +1,54 @@
+// Whether an address lies below the URL of a shared login, however a server resolves it (docs/reference/source-kinds.md, "Shared logins").
+import { remoteFor } from '../chart/dependencies.ts';
+import { parseGitUrl } from './gitUrl.ts';
+
+/** Up to the path: `https://host`, or `git@host:`. */
+const SERVER = /^(?:[a-z]+:\/\/[^/]*|[^/:]*:)\/?/i;
+
+/** The segments of the path as they are written, since parsing a URL removes dots and line breaks. */
+function segmentsOf(address: string): string[] {
+  const path = address.replace(SERVER, '').replace(/\/+$/, '');
+  return path === '' ? [] : path.split('/');
+}
+
+/** Whether some server could take a segment for a step upwards, for several segments, or for the end of the path. */
+function isDoubtful(segment: string): boolean {
+  let decoded: string;
+  try {
+    decoded = decodeURIComponent(segment).normalize('NFKC');
+  } catch {
+    return true;
+  }
+  return /%2e/i.test(segment) || /^[.\s]+$|[/\\;%?#\p{Cc}]/u.test(decoded);
+}
+
+/** Whether all servers read the address in the same way, and it has no query. */
+export function isPlainAddress(address: string): boolean {
+  return (
+    parseGitUrl(address) !== null && !/[\\?#\p{Cc}]/u.test(address) && !segmentsOf(address).some(isDoubtful)
+  );
+}
+
+/**
+ * @param url a plain address
+ * @returns the address, with its beginning written as in `url`; undefined if it is not below that. An ssh server looks for
+ * `git@host:apps` and `ssh://git@host/apps` in different folders.
+ */
+export function below(url: string, address: string): string | undefined {
+  const [top, asked] = [parseGitUrl(url), parseGitUrl(address)];
+  if (top === null || asked === null || !isPlainAddress(address)) return undefined;
+  if (top.protocol === 'ssh:' && top.username !== asked.username) return undefined;
+  if (remoteFor([{ url: withoutSshPort(top).href }], withoutSshPort(asked)) === undefined) return undefined;
+  const rest = segmentsOf(address).slice(segmentsOf(url).length);
+  return rest.length === 0 ? url : url.replace(/([^/:])$/, '$1/') + rest.join('/');
+}
+
+/** For an address that a server names, which may have a query. */
+export function leadsBelow(url: string, { origin, pathname }: URL): boolean {
+  return below(url, origin + pathname) !== undefined;
+}
+
+function withoutSshPort(url: URL): URL {
+  if (url.protocol === 'ssh:' && url.port === '22') url.port = '';
+  return url;
+}

@@ -1,0 +1,156 @@
+import { readFile } from 'node:fs/promises';
+import { expect, test } from 'vitest';
+import { API_VERSION } from '../../../../api/group.ts';
+import { createNamespace, useControlPlane } from '../../../controlplane/fixture.ts';
+import {
+  configMapYaml,
+  createRelease,
+  patchRelease,
+  readyMessage,
+  releasesPath,
+  waitForReady,
+} from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
+import { NAME, useReleases } from '../fixture.ts';
+
+// Its Releases act as the controller, and the user of the Cluster is an administrator.
+const releases = useReleases(['--allow-loopback-clusters']);
+const target = useControlPlane({ kwok: false });
+const clusters = () => `/apis/${API_VERSION}/namespaces/${releases.namespace}/clusters`;
+
+async function shareWith(...namespaces: string[]): Promise<void> {
+  await releases.createSecret('prod', { value: await readFile(target().kubeconfigPath, 'utf8') });
+  const spec = { kubeconfig: { secretRef: { name: 'prod' } }, namespaces };
+  await releases.cluster.api.must('POST', clusters(), {
+    apiVersion: API_VERSION,
+    kind: 'Cluster',
+    metadata: { name: 'prod' },
+    spec,
+  });
+}
+
+/** A namespace on both clusters, whose `deployer` may edit it on the target. */
+async function newTeam(prefix = 'team') {
+  const { api } = releases.cluster;
+  const namespace = await createNamespace(api, prefix);
+  const there = target().api;
+  await there.must('POST', '/api/v1/namespaces', { metadata: { name: namespace } });
+  await there.must('POST', `/api/v1/namespaces/${namespace}/serviceaccounts`, {
+    metadata: { name: 'deployer' },
+  });
+  await there.must('POST', `/apis/rbac.authorization.k8s.io/v1/namespaces/${namespace}/rolebindings`, {
+    ...{
+      metadata: { name: 'deployer' },
+      subjects: [{ kind: 'ServiceAccount', name: 'deployer', namespace }],
+    },
+    roleRef: { kind: 'ClusterRole', name: 'edit' },
+  });
+  const at = { namespace, name: NAME };
+  return {
+    namespace,
+    create: (cluster = 'prod', name = NAME) =>
+      createRelease(api, {
+        ...{ namespace, name },
+        spec: {
+          ...{
+            source: { inline: configMapYaml('web') },
+            clusterRef: { name: cluster, namespace: releases.namespace },
+          },
+          ...{ healthAssessment: {}, syncPolicy: { prune: { orphaned: true } } },
+        },
+      }),
+    patch: (spec: object) => patchRelease(api, at, { spec }),
+    is: async (reason: string, name = NAME) =>
+      readyMessage(await waitForReady(api, { namespace, name }, reason)),
+    delete: () => api.must('DELETE', releasesPath(namespace)),
+    gone: () => api.waitForGone(releasesPath(namespace), NAME),
+    web: () => there.request('GET', `/api/v1/namespaces/${namespace}/configmaps/web`),
+  };
+}
+
+test('Two teams share a Cluster, neither reaches the objects of the other, and a third is refused', async () => {
+  const [shop, mail, third] = await Promise.all([newTeam(), newTeam(), newTeam('other')]);
+  await shareWith(shop.namespace, mail.namespace);
+  await Promise.all([shop.create(), mail.create(), third.create(), third.create('none', 'missing')]);
+  await Promise.all([shop.is('Applied'), mail.is('Applied')]);
+  const before = await shop.web();
+  const refusal = await third.is('ClusterUnavailable');
+  expect(refusal).toContain(`does not exist, or its spec.namespaces does not list ${third.namespace}`);
+  expect(await third.is('ClusterUnavailable', 'missing')).toBe(refusal.replace('/prod', '/none'));
+  expect((await third.web()).status).toBe(404);
+
+  const metadata = {
+    name: 'web',
+    namespace: shop.namespace,
+    annotations: { 'convoy.kumodo.io/adoption-policy': 'Always' },
+  };
+  await mail.patch({ source: { inline: JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata }) } });
+  expect(await mail.is('AccessDenied')).toContain(`system:serviceaccount:${mail.namespace}:deployer`);
+  await expect(mail.patch({ clusterRef: { namespace: mail.namespace } })).rejects.toThrow(
+    'clusterRef is immutable',
+  );
+  await Promise.all([mail.delete(), third.delete()]);
+  await Promise.all([mail.gone(), third.gone()]);
+  expect((await mail.web()).status).toBe(404);
+  expect((await shop.web()).body).toEqual(before.body);
+  await shop.delete();
+  await shop.gone();
+});
+
+test('Leaving the list deletes nothing, and the deletion of a Release waits until it is listed again', async () => {
+  const { api } = releases.cluster;
+  const shop = await newTeam();
+  await shareWith('team-*');
+  await shop.create();
+  await shop.is('Applied');
+  await api.must('PATCH', `${clusters()}/prod`, { spec: { namespaces: [] } });
+  await shop.is('ClusterUnavailable');
+  await api.waitForNamed(clusters(), 'prod', ({ metadata }) => metadata['finalizers'] === undefined);
+  await shop.delete();
+  expect(await shop.is('Deleting')).toContain('does not list');
+  expect((await shop.web()).status).toBe(200);
+
+  await api.must('PATCH', `${clusters()}/prod`, { spec: { namespaces: [shop.namespace] } });
+  await shop.gone();
+  expect((await shop.web()).status).toBe(404);
+});
+
+test('A Cluster without a kubeconfig cannot be shared', async () => {
+  const cluster = {
+    apiVersion: API_VERSION,
+    kind: 'Cluster',
+    metadata: { name: 'own' },
+    spec: { namespaces: ['*'] },
+  };
+  await expect(releases.cluster.api.must('POST', clusters(), cluster)).rejects.toThrow(
+    'namespaces needs kubeconfig',
+  );
+});
+
+test('Twenty teams open no more watches than one', LONG_ONLY, async () => {
+  const teams = await Promise.all(Array.from({ length: 20 }, () => newTeam('twenty')));
+  const since = new Date().toISOString();
+  const mostOpenWatches = async () => {
+    const events = (await target().audit.events()).filter(
+      ({ verb, userAgent, requestReceivedTimestamp }) =>
+        verb === 'watch' && userAgent?.startsWith('convoy') && requestReceivedTimestamp > since,
+    );
+    const open = new Set<string>();
+    let most = 0;
+    for (const { stage, auditID } of events) {
+      if (stage === 'ResponseComplete') open.delete(auditID);
+      else open.add(auditID);
+      most = Math.max(most, open.size);
+    }
+    return most;
+  };
+  await shareWith('twenty-*');
+  await teams[0]?.create();
+  await teams[0]?.is('Applied');
+  await expect.poll(mostOpenWatches).toBe(2);
+  await Promise.all(teams.slice(1).map((team) => team.create()));
+  await Promise.all(teams.map((team) => team.is('Applied')));
+  expect(await mostOpenWatches()).toBe(2);
+  await Promise.all(teams.map((team) => team.delete()));
+  await Promise.all(teams.map((team) => team.gone()));
+});
