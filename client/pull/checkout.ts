@@ -8,7 +8,7 @@ import { isSameRepository, parseGitUrl } from '../../engine/source/gitUrl.ts';
 import { repositoryPath } from '../../engine/source/pushes.ts';
 import { CliProblem } from '../base/problem.ts';
 import { type Commit, commitOf } from './commit.ts';
-import { Git } from './git.ts';
+import { Git } from '../base/git.ts';
 
 export type Side = 'base' | 'head';
 

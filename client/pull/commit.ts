@@ -2,7 +2,7 @@ import { brokenLink, type Gap } from '../../engine/source/gaps.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { followLinks } from '../../source/read/links.ts';
 import { type SourceTree, treeWith } from '../../source/read/tree.ts';
-import type { Git } from './git.ts';
+import type { Git } from '../base/git.ts';
 
 const [LINK, SUBMODULE] = ['120000', '160000'];
 const MAX_FILES = 1_000_000;

@@ -6,7 +6,7 @@ import { dockerConfigFor } from '../../source/registry/dockerLogin.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
 import type { FetchSession } from '../render/fetchContent.ts';
 import { gitLoginFor } from '../render/ownLogin.ts';
-import type { Git } from './git.ts';
+import type { Git } from '../base/git.ts';
 
 /** Puts the user's own logins in place of the Secrets that sources name. Each is only sent to the host that it is for. */
 export class Logins {

@@ -1,7 +1,7 @@
 import type { LoginType } from '../../engine/source/sharedLogin.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
-import { Git } from '../pull/git.ts';
+import { Git } from '../base/git.ts';
 import { ownLoginFor } from './helmConfig.ts';
 
 /** What the user's git, helm or docker has for an address, with the keys of a Secret. @throws SourceError */

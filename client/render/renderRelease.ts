@@ -17,7 +17,7 @@ import {
   scopesOf,
   unknownKindsProblem,
 } from '../../engine/render/releaseRender.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
+import { LoginNeeded, SourceError } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { withoutSecretValues } from '../../engine/source/secretObject.ts';
 import { secretValues } from '../../engine/source/variables.ts';
@@ -201,7 +201,7 @@ async function explained<T>({ metadata, status }: Release, reading: Promise<T>):
       why: [error.message],
       hints: [
         right === undefined
-          ? ifUnread(status?.source?.login)
+          ? ifUnread(error, status?.source?.login)
           : `ask for the right to ${rightText(right)}: the render is made from it`,
       ],
       cause: error,
@@ -209,8 +209,9 @@ async function explained<T>({ metadata, status }: Release, reading: Promise<T>):
   }
 }
 
-function ifUnread(sharedLogin: string | undefined): string {
-  return sharedLogin === undefined
-    ? 'a sync would fail with SourceFailed and leave everything as it is'
-    : `a sync has the shared login ${sharedLogin}, and commands have only yours: log in with git or helm, or name a checkout with -f`;
+function ifUnread(error: SourceError, sharedLogin: string | undefined): string {
+  const isOfLogin = sharedLogin !== undefined || error instanceof LoginNeeded;
+  return isOfLogin
+    ? 'a sync may have a shared login, but commands have only yours: log in with git or helm, or name a checkout with -f'
+    : 'a sync would fail with SourceFailed and leave everything as it is';
 }

@@ -53,7 +53,8 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
   const changed = names
     .flatMap((name) => releases.get(name) ?? [])
     .filter((live) => digestOf(live) !== digestOf(latest.releases.get(live.metadata.name)));
-  const isPruned = (orphan: Release): boolean => set.spec.prune?.orphaned === true && !isProtected(orphan);
+  const isPruned = (orphan: Release): boolean =>
+    set.spec.prune?.orphaned === true && !isProtected(orphan, latest);
   const pruned = orphans.filter(isPruned);
   const affected = [
     ...changed.map((live) => written(live, latest.releases.get(nameOf(live)) ?? live, '')),

@@ -6,6 +6,7 @@ import type { SourceFile } from '../source/files.ts';
 import { textOf } from './chart.ts';
 import { parseValues } from '../yaml/yaml.ts';
 import { isOutside } from '../source/semver.ts';
+import { remoteFor } from '../source/below.ts';
 import { relativePath } from '../source/paths.ts';
 
 /** A chart that another one names. `range` is the version in the lock file if that has one. */
@@ -124,22 +125,6 @@ export function addressOf({ name, repository }: Dependency): URL | undefined {
   if (!/^[A-Za-z0-9][\w.-]{0,252}$/.test(name)) return undefined;
   if (url.protocol === 'oci:') url.pathname = posix.join('/', url.pathname, name);
   return url;
-}
-
-/** The most specific entry that permits an address: by whole hosts and whole segments of the path. */
-export function remoteFor<Entry extends { url: string }>(
-  remotes: readonly Entry[],
-  address: URL,
-): Entry | undefined {
-  const folderOf = ({ protocol, host, pathname }: URL): string =>
-    `${protocol}//${host.toLowerCase()}${pathname.replace(/\/*$/, '/')}`;
-  const above = remotes.flatMap((entry) => {
-    const url = URL.parse(entry.url);
-    return url !== null && folderOf(address).startsWith(folderOf(url)) ? [{ entry, at: folderOf(url) }] : [];
-  });
-  const [nearest] = above.sort((a, b) => b.at.length - a.at.length);
-  // A server may decode these, and so leave the folder.
-  return /%2f|%5c|;/i.test(folderOf(address).slice(nearest?.at.length)) ? undefined : nearest?.entry;
 }
 
 /** The error for a dependency that is neither in the source nor fetched. */

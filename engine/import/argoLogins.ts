@@ -58,7 +58,7 @@ function addLoginsOf(one: Imported, input: readonly Foreign[], shared: Shared): 
       below(found.url, url) !== undefined
     ) {
       const id = type === 'git' ? name : `${name}-${type}`;
-      shared.getOrInsert(id, { found, type, isSsh, users: new Set() }).users.add(one);
+      shared.getOrInsertComputed(id, () => ({ found, type, isSsh, users: new Set() })).users.add(one);
     } else if (kind === 'git') {
       source['secretRef'] = { name };
       const steps = copySteps(found.secret, { name, namespace: object.metadata.namespace ?? '' }, isSsh);

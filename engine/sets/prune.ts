@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { APPROVE_PRUNE, PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
+import { clusterKey } from '../../api/clusterRef.ts';
 import { DEFAULTS, PRUNE_WAIT_MS } from '../../api/limits.ts';
 import type { Graces } from '../../api/inventory.ts';
 import { keyOf, keyString } from '../../api/object.ts';
@@ -12,7 +13,7 @@ import { decideLeaving, type LeavingVerdict } from '../prune/verdict.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { dependentsAmong, heirsOf } from './heirs.ts';
 import type { Ledger } from './record.ts';
-import { nameOf, type SetFacts } from './situation.ts';
+import { type Latest, nameOf, type SetFacts } from './situation.ts';
 import { closureAt } from '../time/windows.ts';
 
 const HOUR_MS = 3_600_000;
@@ -49,7 +50,7 @@ export function decidePrune(input: Input, hasTurn: (orphan: Release) => boolean)
   const { set, orphans, now } = input;
   const isOn = set.spec.prune?.orphaned === true;
   const removed = orphans.filter(
-    (one) => isOn && !isProtected(one) && one.metadata.deletionTimestamp === undefined,
+    (one) => isOn && !isProtected(one, input.latest) && one.metadata.deletionTimestamp === undefined,
   );
   const { graces, inGrace } = gracesOf(input, removed);
   const due = removed.filter((one) => !inGrace.has(nameOf(one)));
@@ -183,9 +184,16 @@ export function hasPruned({ status }: ReleaseSet, member: Release): boolean {
   return status?.prunes?.some(({ uids }) => uids.includes(idOf(member))) === true;
 }
 
-/** Only the status says that a paused Cluster suspends a Release. */
-export function isProtected({ metadata, spec, status }: Release): boolean {
+/**
+ * Only the status says that a paused Cluster suspends a Release. The deletion of one that its Cluster does not list would wait, and then
+ * delete the objects as soon as the namespace is listed again.
+ */
+export function isProtected(
+  { metadata, spec, status }: Release,
+  { unlisted = [] }: Pick<Latest, 'unlisted'>,
+): boolean {
   return (
+    unlisted.includes(clusterKey({ metadata, spec }) ?? '') ||
     metadata.annotations?.[PRUNE] === PRUNE_DISABLED ||
     spec.suspend === true ||
     spec.pin !== undefined ||

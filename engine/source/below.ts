@@ -1,5 +1,4 @@
 // Whether an address lies below the URL of a shared login, however a server resolves it (docs/reference/source-kinds.md, "Shared logins").
-import { remoteFor } from '../chart/dependencies.ts';
 import { parseGitUrl } from './gitUrl.ts';
 
 /** Up to the path: `https://host`, or `git@host:`. */
@@ -51,4 +50,20 @@ export function leadsBelow(url: string, { origin, pathname }: URL): boolean {
 function withoutSshPort(url: URL): URL {
   if (url.protocol === 'ssh:' && url.port === '22') url.port = '';
   return url;
+}
+
+/** The most specific entry that permits an address: by whole hosts and whole segments of the path. */
+export function remoteFor<Entry extends { url: string }>(
+  remotes: readonly Entry[],
+  address: URL,
+): Entry | undefined {
+  const folderOf = ({ protocol, host, pathname }: URL): string =>
+    `${protocol}//${host.toLowerCase()}${pathname.replace(/\/*$/, '/')}`;
+  const above = remotes.flatMap((entry) => {
+    const url = URL.parse(entry.url);
+    return url !== null && folderOf(address).startsWith(folderOf(url)) ? [{ entry, at: folderOf(url) }] : [];
+  });
+  const [nearest] = above.sort((a, b) => b.at.length - a.at.length);
+  // A server may decode these, and so leave the folder.
+  return /%2f|%5c|;/i.test(folderOf(address).slice(nearest?.at.length)) ? undefined : nearest?.entry;
 }

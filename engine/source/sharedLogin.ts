@@ -33,6 +33,9 @@ export function readSharedLogin(secret: KubeObject): SharedLogin | { problem: st
     values.delete(key);
     return value;
   });
+  // As `--from-file` leaves it.
+  for (const [key, value] of values)
+    if (key === 'username' || key === 'password') values.set(key, value.replace(/\r?\n$/, ''));
   if (!isLoginType(type)) return { problem: 'its key type must be git, chart or oci' };
   const namespaces = listed.split(/[\s,]+/).filter((entry) => entry !== '');
   const problem =

@@ -209,7 +209,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     CREATE_DEPLOYER,
     release.cluster === undefined
       ? `kubectl convoy install --grant edit --team ${release.namespace}`
-      : `kubectl convoy cluster add ${release.cluster} -n ${release.namespace} --target-context CONTEXT`,
+      : `kubectl convoy cluster add ${placeOf(release).name} -n ${placeOf(release).namespace} --target-context CONTEXT${release.cluster.includes('/') ? ` --team ${release.namespace}` : ''}`,
     'Roles, quotas, and objects outside of this namespace need more rights, such as `--grant cluster-admin`.',
     ...syncAgain(release, 'Convoy may not retry before the next change or interval. To retry now:'),
   ],
@@ -225,6 +225,9 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
           hasWaitingObjects
             ? 'When their wait ends, data, unconfirmed objects and those in use stay on the cluster, and the others are deleted.'
             : 'A finalizer is removed by the controller that owns it. Check that this controller is running.',
+          ...(cluster?.includes('/') === true
+            ? [`Its objects can only be deleted while the Cluster lists ${namespace} in spec.namespaces.`]
+            : []),
           ...(cluster === undefined
             ? []
             : [

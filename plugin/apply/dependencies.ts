@@ -1,6 +1,7 @@
 // `--dependency-update` permits the repositories of the dependencies that a local chart lacks (docs/guides/from-helm.md, "Commands and flags").
 import type { ReleaseSpec } from '../../api/release.ts';
-import { addressOf, type Dependency, remoteFor } from '../../engine/chart/dependencies.ts';
+import { addressOf, type Dependency } from '../../engine/chart/dependencies.ts';
+import { remoteFor } from '../../engine/source/below.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 
 export async function missingIn(files: SourceFile[], path: string): Promise<Dependency[]> {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
-import { Git } from '../../client/pull/git.ts';
+import { Git } from '../../client/base/git.ts';
 import { saysTheSame } from '../../engine/import/definition.ts';
 import type { Build, Foreign } from '../../engine/import/imported.ts';
 import { isKustomizationFile } from '../../engine/render/kustomization.ts';

@@ -1,7 +1,7 @@
 // An export shows the cluster at one time, so `--check` has to ask the repository (docs/guides/import.md, "An export gets old").
 import { describe, keyOf } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
-import { Git } from '../../client/pull/git.ts';
+import { Git } from '../../client/base/git.ts';
 import { inventoryOf, isApplication, toolOf } from '../../engine/import/contained.ts';
 import { saysTheSame } from '../../engine/import/definition.ts';
 import type { Foreign } from '../../engine/import/imported.ts';

@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import { keyOf, keyString } from '../../api/object.ts';
 import { count, firstLines } from '../../api/text.ts';
-import { Git } from '../../client/pull/git.ts';
+import { Git } from '../../client/base/git.ts';
 import type { Finding } from '../../engine/import/fields.ts';
 import { isMadeBy } from '../../engine/import/importAll.ts';
 import type { Foreign, Imported } from '../../engine/import/imported.ts';

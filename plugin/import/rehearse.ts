@@ -4,7 +4,7 @@ import type { Cluster } from '../../api/cluster.ts';
 import { keyOf, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
-import { Git } from '../../client/pull/git.ts';
+import { Git } from '../../client/base/git.ts';
 import { Logins } from '../../client/pull/logins.ts';
 import { renderAlone, type Rendered } from '../../client/pull/render.ts';
 import { ChartRejected, textOf } from '../../engine/chart/chart.ts';

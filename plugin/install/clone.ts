@@ -1,7 +1,7 @@
 // Checks that a clone has the files of this cluster (docs/operation/install.md, "A cluster that follows Git").
 import type { Release, Source } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { Git } from '../../client/pull/git.ts';
+import { Git } from '../../client/base/git.ts';
 import { isSameRepository, parseGitUrl } from '../../engine/source/gitUrl.ts';
 
 type Followed = Pick<NonNullable<Source['git']>, 'url' | 'branch'>;

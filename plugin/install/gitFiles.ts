@@ -5,7 +5,7 @@ import { jsonObjectIn } from '../../api/json.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { Git } from '../../client/pull/git.ts';
+import { Git } from '../../client/base/git.ts';
 import { objectsAmong } from '../../engine/chart/output.ts';
 import { objectsOf, partsOf } from '../../engine/installation/installation.ts';
 import { unpruned } from '../../engine/installation/root.ts';

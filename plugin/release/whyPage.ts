@@ -85,7 +85,7 @@ export function whyPage(report: WhyReport, page: Page): string[] {
     [...verdict(report, page), ...details(report, page)],
     [
       ...field(page, 'Cluster', clusterName(report.release)),
-      ...field(page, 'Login', login && `the shared login ${login}`),
+      ...field(page, 'Login', login && `last fetched with the shared login ${login}`),
       ...rolloutFields(report.release, page),
     ],
     report.warnings.flatMap((warning) =>

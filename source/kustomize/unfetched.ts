@@ -1,6 +1,6 @@
 import type { Content } from '../../api/release.ts';
 import type { RenderProblem } from '../../engine/objects/errors.ts';
-import { remoteFor } from '../../engine/chart/dependencies.ts';
+import { remoteFor } from '../../engine/source/below.ts';
 import { addressesOf, baseText, type RemoteBase } from '../../engine/source/remoteBase.ts';
 
 type Remotes = NonNullable<Content['remotes']>;

@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto';
 import { MAX_DEPENDENCIES } from '../../api/limits.ts';
 import type { ChartDependency, Release, Source } from '../../api/release.ts';
-import { addressOf, type Dependency, remoteFor } from '../../engine/chart/dependencies.ts';
+import { addressOf, type Dependency } from '../../engine/chart/dependencies.ts';
+import { remoteFor } from '../../engine/source/below.ts';
 import { contentTypeOf, type KnownType } from '../../engine/source/contentType.ts';
 import {
   type ChartParts,
@@ -241,10 +242,13 @@ async function named<Result>(
       .replaceAll(/spec\.source\.\w+\./g, 'its ')
       .replaceAll(/spec\.source\.\w+/g, 'it');
     const whole = error.retryable ? message : message + advice;
-    throw new SourceError(what === '' ? whole : `${what}: ${whole}`, {
-      retryable: error.retryable,
-      retryAfterMs: error.retryAfterMs,
-      cause: error.cause,
-    });
+    throw new (error instanceof LoginNeeded ? LoginNeeded : SourceError)(
+      what === '' ? whole : `${what}: ${whole}`,
+      {
+        retryable: error.retryable,
+        retryAfterMs: error.retryAfterMs,
+        cause: error.cause,
+      },
+    );
   }
 }

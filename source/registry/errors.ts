@@ -28,7 +28,7 @@ const REMEDIES: Readonly<Record<number, string>> = {
   507: 'free space in the registry, or raise its quota; Convoy retries automatically',
 };
 
-const NO_LOGIN =
+export const NO_LOGIN =
   'no login was sent: check the address; a private repository needs a Secret (secretRef, --secret-ref) or credentials file with an entry for this host under "auths"';
 
 /** Registries report a full quota with different statuses. */

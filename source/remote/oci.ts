@@ -5,7 +5,7 @@ import { newest } from '../../engine/source/semver.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
 import { type Descriptor, digestOfTag, downloadBlob, getManifest, listTags } from '../registry/content.ts';
 import { credentialsIn } from '../registry/credentials.ts';
-import { RegistryError } from '../registry/errors.ts';
+import { NO_LOGIN, RegistryError } from '../registry/errors.ts';
 import { parseRepository } from '../registry/reference.ts';
 import { Registry } from '../registry/registry.ts';
 import { credentialsIfAny, type SourceCredentials, type SourceSecret, TLS_FIELDS } from './credentials.ts';
@@ -52,7 +52,7 @@ export function ociRemote(
         const remedy = error.cause instanceof NoResponse ? tlsRemedy(error.cause.message) : undefined;
         const message =
           remedy === undefined ? error.message : error.message.replace(/ – .*$/, ` – ${remedy}`);
-        if ([401, 403].includes(error.status ?? 0) && (access.config ?? access.password) === undefined)
+        if (error.message.endsWith(NO_LOGIN) && (access.config ?? access.password) === undefined)
           throw new LoginNeeded(`${message}, or a shared login of an administrator`, { cause: error });
         throw new SourceError(message, { cause: error, retryAfterMs: error.retryAfterMs });
       } finally {

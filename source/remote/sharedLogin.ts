@@ -14,7 +14,7 @@ export async function namingLogin(
   if (secret?.sharedFor === undefined) return await open();
   const { name: login, sharedFor } = secret;
   const remote = await explained(login, async () => await open());
-  const { leadsTo } = remote;
+  const leadsTo = remote.leadsTo?.bind(remote);
   return {
     // The same credentials reach more with another URL, or as a `secretRef`.
     id: JSON.stringify([login, sharedFor, remote.id]),

@@ -222,7 +222,9 @@ test(`No part of a shared login is shown, also if its server quotes it (CONVOY_T
       'ca.crt': ca.pem,
     },
   });
-  onTestFinished(async () => void (await api.must('DELETE', `${path}/planted`)));
+  onTestFinished(async () => {
+    await api.must('DELETE', `${path}/planted`);
+  });
   await releases.createSecret('chat', { url: receiver.url('/chat'), token: 'a' });
   git = { url: `${url}/shop.git` };
   const folder = await publish({ files: { 'a.yaml': configMapYaml('a') }, content: {} });

@@ -61,7 +61,7 @@ export async function reviewRequest(
   return {
     ...request,
     object: object && (object.kind === RESOURCES.Fleet.kind ? object : metadataOf(object)),
-    oldObject: oldObject && metadataOf(oldObject),
+    oldObject: oldObject && (oldObject.kind === RESOURCES.Cluster.kind ? oldObject : metadataOf(oldObject)),
     review,
     isFleetEdit: isFleetEdit(object, oldObject),
     ...(object !== undefined && places.length > 0 && { slots: slotsOf(places, object, oldObject) }),

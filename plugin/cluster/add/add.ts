@@ -113,6 +113,12 @@ async function planOf(
     tlsServerName: flags.tlsServerName ?? kept?.tlsServerName,
   };
   requireHttps(address.server ?? there.server, `the server of the context ${flags.targetContext ?? ''}`);
+  const [newcomer] = flags.teams.filter((team) => !earlier.teams.includes(team));
+  if (newcomer !== undefined && flags.grant === undefined && earlier.grant === 'cluster-admin')
+    throw usageProblem(
+      `${newcomer} would get cluster-admin, which an earlier run has granted`,
+      'confirm that with --grant cluster-admin, or add the cluster under another NAME with --grant edit',
+    );
   const grant = flags.grant ?? earlier.grant ?? (await askedGrant(call, served.join(', ')));
   const entry = { key: `token-${randomBytes(4).toString('hex')}`, target, labels, namespaces };
   return { home, before, there, address, entry, access: { account, namespace, teams, grant } };

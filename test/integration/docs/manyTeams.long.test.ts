@@ -57,7 +57,7 @@ test('Three teams share one login and two clusters', async () => {
   await home.kubectl('apply', '-k', join(ROOT, 'manifests/install/roles'));
   const local = (text = '') => text.replaceAll('https://git.example', url);
   const [release, set] = yamlIn(PAGE).map(({ text }) => local(text));
-  await writeFile(join(folder, 'token.txt'), 'the-shared-token');
+  await writeFile(join(folder, 'token.txt'), 'the-shared-token\n');
   await writeFile(join(folder, 'web.yaml'), release ?? '');
   await writeFile(join(folder, 'set.yaml'), set ?? '');
   const admin = await merged(join(folder, 'admin'), {
@@ -105,7 +105,32 @@ test('Three teams share one login and two clusters', async () => {
   expect(await run(admin, 'kubectl convoy doctor || true')).toContain(
     'names Cluster prod in clusters, which does not list shop',
   );
+  const add = 'kubectl convoy cluster add staging -n clusters --target-context staging';
+  await expect(run(admin, `${add} --grant cluster-admin; ${add} --team ads`)).rejects.toThrow(
+    'ads would get cluster-admin',
+  );
   expect(await run(admin, 'kubectl convoy cluster add prod -n clusters --target-context prod')).toContain(
     'For a Release in search, mail:',
   );
+});
+
+test('The controller does not start with a CRD that would drop the namespace of a Cluster', async () => {
+  const path =
+    '/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/clusterRef/properties/namespace';
+  await home.kubectl(
+    'patch',
+    'crd',
+    'releases.core.convoy.kumodo.io',
+    '--type=json',
+    '-p',
+    JSON.stringify([{ op: 'remove', path }]),
+  );
+  const args = [
+    join(ROOT, 'controller/main.ts'),
+    '--kubeconfig',
+    home.kubeconfigPath,
+    '--listen',
+    '127.0.0.1:0',
+  ];
+  await expect(promisify(execFile)(process.execPath, args)).rejects.toThrow('apply the CRDs of this version');
 });

@@ -88,6 +88,24 @@ test('a finalizer can be removed from an invalid Release that is being deleted',
   expect((await admission.api.request('GET', `${path}/shop`)).status).toBe(404);
 });
 
+test('a shared Cluster cannot be deleted while a listed team uses it', async () => {
+  const { namespace, api } = admission;
+  const path = `/apis/${API_VERSION}/namespaces/default/clusters`;
+  const spec = { kubeconfig: { secretRef: { name: 'prod' } }, namespaces: [namespace] };
+  await api.must('POST', path, {
+    apiVersion: API_VERSION,
+    kind: 'Cluster',
+    metadata: { name: namespace },
+    spec,
+  });
+  await admission.apply(release({ ...FINE, clusterRef: { name: namespace, namespace: 'default' } }));
+  await expect
+    .poll(async () => JSON.stringify((await api.request('DELETE', `${path}/${namespace}?dryRun=All`)).body))
+    .toContain(`Releases in ${namespace}: delete them first`);
+  await api.must('PATCH', `${path}/${namespace}`, { spec: { namespaces: [] } });
+  await api.must('DELETE', `${path}/${namespace}`);
+});
+
 test('a Cluster cannot be deleted while Releases use it, and the message names them', async () => {
   const cluster = { apiVersion: API_VERSION, kind: 'Cluster', metadata: { name: 'prod' }, spec: {} };
   expect((await admission.apply(cluster)).code).toBe(0);

@@ -49,6 +49,12 @@ const SKIP_CANARY = 'skipCanary needs the verb Expedite, or expedite: true';
 
 export const REFUSED: readonly RefusedCase[] = [
   {
+    name: 'a shared Cluster without a kubeconfig',
+    object: convoyObject('Cluster', { namespaces: ['shop'] }),
+    path: 'spec',
+    message: 'namespaces needs kubeconfig: for the cluster of the controller, Releases need no clusterRef',
+  },
+  {
     name: 'a generator of two kinds',
     object: convoyObject('ReleaseSet', {
       generators: [{ as: 'one', list: [], clusters: {} }],

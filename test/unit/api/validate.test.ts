@@ -31,7 +31,7 @@ describe('validate', () => {
       'an unknown field',
       convoyObject('Cluster', { qqq: 1 }),
       'spec.qqq',
-      'unknown field; allowed fields are kubeconfig, paused',
+      'unknown field; allowed fields are kubeconfig, namespaces, paused',
     ],
     [
       'a misspelled metadata field',

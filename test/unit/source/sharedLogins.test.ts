@@ -97,7 +97,7 @@ async function serve(answer: (request: IncomingMessage, response: ServerResponse
     ...{ ca, login: `${LOGIN.username}:${LOGIN.password}` },
     tls: { ca: ca.pem, requestCert: true, rejectUnauthorized: false },
     before: (request, response) => {
-      if (request.headers.authorization === HEADER || (request.socket as TLSSocket).authorized)
+      if (request.headers.authorization === HEADER || (request.socket as unknown as TLSSocket).authorized)
         withLogin.push(resolved(request.url));
       return answer(request, response);
     },

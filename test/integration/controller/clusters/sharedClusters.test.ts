@@ -115,16 +115,33 @@ test('Leaving the list deletes nothing, and the deletion of a Release waits unti
   expect((await shop.web()).status).toBe(404);
 });
 
-test('A Cluster without a kubeconfig cannot be shared', async () => {
-  const cluster = {
-    apiVersion: API_VERSION,
-    kind: 'Cluster',
-    metadata: { name: 'own' },
-    spec: { namespaces: ['*'] },
-  };
-  await expect(releases.cluster.api.must('POST', clusters(), cluster)).rejects.toThrow(
-    'namespaces needs kubeconfig',
-  );
+test('A set that prunes keeps its Release while the Cluster does not list it', async () => {
+  const { api } = releases.cluster;
+  const shop = await newTeam();
+  await shareWith(shop.namespace);
+  const sets = releasesPath(shop.namespace).replace(/releases$/, 'releasesets');
+  const clusterRef = { name: '<< cluster.name >>', namespace: '<< cluster.namespace >>' };
+  await api.must('POST', sets, {
+    ...{ apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'all' } },
+    spec: {
+      generators: [{ as: 'cluster', clusters: { namespace: releases.namespace } }],
+      template: { metadata: { name: NAME }, spec: { source: { inline: configMapYaml('web') }, clusterRef } },
+      prune: { orphaned: true },
+    },
+  });
+  await shop.is('Applied');
+  const before = await shop.web();
+  await api.must('PATCH', `${clusters()}/prod`, { spec: { namespaces: [] } });
+  const set = await api.waitForNamed(sets, 'all', ({ status }) => 'orphaned' in (status as object));
+  expect(set['status']).not.toHaveProperty('prunes');
+  await shop.is('ClusterUnavailable');
+  await api.must('PATCH', `${clusters()}/prod`, { spec: { namespaces: [shop.namespace] } });
+  await shop.is('Applied');
+  expect((await shop.web()).body).toEqual(before.body);
+  await api.must('DELETE', `${sets}/all`);
+  await api.waitForGone(sets, 'all');
+  await shop.delete();
+  await shop.gone();
 });
 
 test('Twenty teams open no more watches than one', LONG_ONLY, async () => {

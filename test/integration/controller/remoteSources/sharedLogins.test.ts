@@ -25,7 +25,9 @@ async function share(name: string, stringData: object, namespace = own): Promise
     metadata: { name, labels: { [SHARED_LOGIN]: 'true' } },
     stringData,
   });
-  onTestFinished(async () => void (await api.request('DELETE', `${secrets(namespace)}/${name}`)));
+  onTestFinished(async () => {
+    await api.request('DELETE', `${secrets(namespace)}/${name}`);
+  });
 }
 
 async function privateRepository(namespaces: string) {

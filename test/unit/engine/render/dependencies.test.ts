@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { addressOf, missingDependencies, remoteFor } from '../../../../engine/chart/dependencies.ts';
+import { addressOf, missingDependencies } from '../../../../engine/chart/dependencies.ts';
+import { remoteFor } from '../../../../engine/source/below.ts';
 
 const listing = (...versions: string[]) =>
   JSON.stringify({

@@ -1,11 +1,19 @@
 import { expect, test } from 'vitest';
 import { below } from '../../../../engine/source/below.ts';
 import { areRivals, readSharedLogin, sharedLoginFor } from '../../../../engine/source/sharedLogin.ts';
+import type { Facts } from '../../../../plugin/doctor/facts.ts';
+import { SHARING_CHECKS } from '../../../../plugin/doctor/sharingChecks.ts';
 
 const APPS = 'https://git.example/apps/';
 
 function read(keys: Record<string, string | undefined>, name = 'gitlab') {
-  const all = { type: 'git', url: APPS, namespaces: 'shop, team-*', password: 'the-password', ...keys };
+  const all: typeof keys = {
+    type: 'git',
+    url: APPS,
+    namespaces: 'shop, team-*',
+    password: 'the-password',
+    ...keys,
+  };
   const data = Object.entries(all).flatMap(([key, value]) =>
     value === undefined ? [] : [[key, btoa(value)]],
   );
@@ -121,4 +129,18 @@ test('Two logins for one URL fail only the namespaces that both list', () => {
   expect(find('team-b')?.name).toBe('one');
   expect(areRivals(...logins)).toBe(true);
   expect(areRivals(logins[0], valid('three', { namespaces: 'mail' }))).toBe(false);
+});
+
+test('`doctor` names an invalid Secret, and two that conflict', () => {
+  const secret = (name: string, type: string) => ({
+    metadata: { name, namespace: 'convoy-system' },
+    data: { type: btoa(type), url: btoa(APPS), namespaces: btoa('*'), password: btoa('a') },
+  });
+  const facts = {
+    logins: [secret('one', 'git'), secret('two', 'git'), secret('typo', 'gti')],
+  } as unknown as Facts;
+  expect(SHARING_CHECKS['shared logins are valid']?.(facts).map(({ what }) => what)).toEqual([
+    'the shared logins one and two conflict',
+    'the shared login typo is not used',
+  ]);
 });

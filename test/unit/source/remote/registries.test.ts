@@ -357,7 +357,10 @@ test.each([
   await writeFile(join(folder, 'config.json'), JSON.stringify(config));
   const logins = new Logins({} as never, { DOCKER_CONFIG: folder, PATH: folder });
   const { secretRef } = await logins.in({ url: 'oci://ecr.test/team', secretRef: { name: 'theirs' } });
-  const { data } = await logins.client.get<KubeObject & { data: Record<string, string> }>(SECRETS, secretRef);
+  const { data } = await logins.session.client.get<KubeObject & { data: Record<string, string> }>(
+    SECRETS,
+    secretRef,
+  );
   expect(
     credentialsIn(atob(data['.dockerconfigjson'] ?? ''), '', { host: 'ecr.test', name: 'team/shop' }),
   ).toEqual({

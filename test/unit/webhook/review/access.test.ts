@@ -52,7 +52,10 @@ function request(kind: string, fields: object): ReviewedRequest {
 
 async function answerTo(asked: ReviewedRequest, grants: readonly string[] | undefined): Promise<string> {
   const decision = await validate(asked, {
-    releases: { list: () => [], onCluster: () => ['merger'] },
+    releases: {
+      list: () => [],
+      onCluster: (namespace) => [{ ...objectOf('Release'), metadata: { namespace, name: 'merger' } }],
+    },
     fleets: {
       warningsAbout: () => ['about merger'],
       planOf: () => ['plan with merger'],

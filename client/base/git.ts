@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { CliProblem } from '../base/problem.ts';
+import { CliProblem } from './problem.ts';
 
 const run = promisify(execFile);
 const ENV = { GIT_TERMINAL_PROMPT: '0', GIT_ALLOW_PROTOCOL: 'https:ssh', GIT_OPTIONAL_LOCKS: '0' };
