@@ -1,11 +1,13 @@
 import type { Static } from 'typebox';
 import { commonStatus, leaseStatus, dataKey } from './fragments.ts';
 import { type KindDefinition, AGE, column, ofCondition, wideColumn } from './kind.ts';
+import { clusterIdentity } from './identity.ts';
 import { DEFAULTS } from './limits.ts';
 import type { KubeObject } from './object.ts';
 import { NAMESPACE_ENTRY } from './namespaceList.ts';
 import {
   boolean,
+  exactlyOne,
   integer,
   type KeywordRule,
   list,
@@ -25,22 +27,55 @@ const namespacesNeedKubeconfig: KeywordRule = {
     self.namespaces === undefined || self.kubeconfig !== undefined,
 };
 
+const serverNeedsIdentity: KeywordRule = {
+  rule: 'has(self.server) == has(self.identity) && (has(self.server) || !has(self.certificateAuthorityData))',
+  message: 'server needs identity, and identity and certificateAuthorityData need server',
+  check: (self: { server?: unknown; identity?: unknown; certificateAuthorityData?: unknown }) =>
+    self.server === undefined
+      ? (self.identity ?? self.certificateAuthorityData) === undefined
+      : self.identity !== undefined,
+};
+
+// `server` is in here, so that an older CRD rejects it. Beside `kubeconfig`, it would be dropped, and leave a Cluster that means the own one.
+const kubeconfig = object(
+  'If absent, this is the cluster that the controller runs on.',
+  {
+    secretRef: optional(
+      object(
+        'The Secret that contains the kubeconfig. Exec and auth-provider plugins and references to files are not allowed in it.',
+        {
+          name: objectName('Name of the Secret, in the namespace of the Cluster.'),
+          key: optional(
+            dataKey('The key of the Secret that contains the kubeconfig.', DEFAULTS.kubeconfigKey),
+          ),
+        },
+      ),
+    ),
+    server: optional(
+      string('Instead of a Secret: the address of the API server.', 2048, {
+        pattern: '^https://[^/]+.*$',
+        expected: 'an https:// URL',
+      }),
+    ),
+    certificateAuthorityData: optional(
+      string('The authority of that server, as in a kubeconfig. Default: those of the system.', 65_536, {
+        minLength: 1,
+      }),
+    ),
+    identity: optional(clusterIdentity),
+  },
+  {
+    rules: [
+      exactlyOne(['secretRef', 'server'], 'set exactly one of secretRef and server'),
+      serverNeedsIdentity,
+    ],
+  },
+);
+
 const spec = object(
   'How to connect to the cluster.',
   {
-    kubeconfig: optional(
-      object('If absent, this is the cluster that the controller runs on.', {
-        secretRef: object(
-          'The Secret that contains the kubeconfig. Exec and auth-provider plugins and references to files are not allowed in it.',
-          {
-            name: objectName('Name of the Secret, in the namespace of the Cluster.'),
-            key: optional(
-              dataKey('The key of the Secret that contains the kubeconfig.', DEFAULTS.kubeconfigKey),
-            ),
-          },
-        ),
-      }),
-    ),
+    kubeconfig: optional(kubeconfig),
     namespaces: optional(
       list(
         'Other namespaces whose Releases may use this Cluster. Whoever may create namespaces can match a prefix.',
@@ -72,6 +107,7 @@ const status = object('Observed state of the cluster; written only by the contro
 export const CONTACT_EVERY_MS = 5 * 60_000;
 
 export type ClusterSpec = Static<typeof spec>;
+export type Kubeconfig = Static<typeof kubeconfig>;
 export type ClusterStatus = Static<typeof status>;
 export interface Cluster extends KubeObject {
   kind: 'Cluster';
@@ -84,7 +120,7 @@ export const CLUSTER: KindDefinition = {
   singular: 'cluster',
   shortName: 'ccl',
   description:
-    'A cluster that Releases are applied to: the one that the controller runs on, or another one through the kubeconfig in a Secret.',
+    'A cluster that Releases are applied to: the one that the controller runs on, or another one through the kubeconfig in a Secret or an identity.',
   spec,
   specOptional: true,
   status,

@@ -1,6 +1,8 @@
 import { dataKey, secretRef } from './fragments.ts';
 import { DEFAULTS, MAX_DEPENDENCIES } from './limits.ts';
+import { registryIdentity, sopsIdentity } from './identity.ts';
 import {
+  atLeastOne,
   boolean,
   digest,
   duration,
@@ -247,14 +249,21 @@ export const content = object('How the source is rendered into objects.', {
   ),
   decryption: optional(
     object('How encrypted files are decrypted.', {
-      sops: object('Files that SOPS has encrypted.', {
-        secretRef: secretRef(
-          'A Secret with keys of age (*.agekey) or OpenPGP (*.asc), or with credentials for Vault or a KMS.',
-        ),
-        ignoreMAC: flag(
-          'If true, files whose unencrypted values were edited by hand are used, as Flux uses them.',
-        ),
-      }),
+      sops: object(
+        'Files that SOPS has encrypted.',
+        {
+          secretRef: optional(
+            secretRef(
+              'A Secret with keys of age (*.agekey) or OpenPGP (*.asc), or with credentials for Vault or a KMS.',
+            ),
+          ),
+          identity: optional(sopsIdentity),
+          ignoreMAC: flag(
+            'If true, files whose unencrypted values were edited by hand are used, as Flux uses them.',
+          ),
+        },
+        { rules: [atLeastOne(['secretRef', 'identity'], 'set secretRef, identity, or both')] },
+      ),
     }),
   ),
   remotes: optional(
@@ -266,6 +275,7 @@ export const content = object('How the source is rendered into objects.', {
           expected: 'an http://, https://, oci:// or ssh:// URL',
         }),
         secretRef: optional(secretRef('As for a source at that address.')),
+        identity: optional(registryIdentity()),
         verify: optional(remoteVerify),
         charts: optional(
           list(

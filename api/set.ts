@@ -1,4 +1,5 @@
 import type { Static } from 'typebox';
+import { registryIdentity } from './identity.ts';
 import { fleetVersion, rolloutSettings } from './fleet/fleet.ts';
 import { commonStatus, labelSelector, leaseStatus, secretRef } from './fragments.ts';
 import { graces } from './inventory.ts';
@@ -61,6 +62,7 @@ const kinds = {
       repository: string('Such as ghcr.io/acme/shop.', 2048, { minLength: 1 }),
       semver: string('The range.', 256, { minLength: 1 }),
       secretRef: optional(secretRef('As for spec.source.oci of a Release.')),
+      identity: optional(registryIdentity()),
       insecure: optional(boolean('If true, plain HTTP is used.', { documentedDefault: false })),
     }),
   ),

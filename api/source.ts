@@ -11,6 +11,7 @@ import {
   string,
 } from './schema.ts';
 import { dataKey, restrictingSelector, secretRef } from './fragments.ts';
+import { registryIdentity } from './identity.ts';
 import { artifactVerify, gitVerify } from './verify.ts';
 
 const FLUX_KINDS = ['GitRepository', 'OCIRepository', 'Bucket', 'HelmChart'] as const;
@@ -63,6 +64,7 @@ const oci = object(
     secretRef: optional(
       secretRef('A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.'),
     ),
+    identity: optional(registryIdentity()),
     verify: optional(artifactVerify),
     insecure: optional(boolean('If true, plain HTTP is used.', { documentedDefault: false })),
   },
@@ -126,6 +128,7 @@ const chart = object(
     semver: optional(semver()),
     digest: optional(digest('The digest of the archive, in place of an outdated one in index.yaml.')),
     secretRef: optional(secretRef('As for `http`, or as for `oci` if the URL starts with oci://.')),
+    identity: optional(registryIdentity()),
     verify: optional(artifactVerify),
   },
   {

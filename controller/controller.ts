@@ -255,12 +255,23 @@ export class Controller {
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),
-      sharedLogins: this.#base.command === undefined ? this.#addSharedLogins(readAgain).all : undefined,
+      loginsOf:
+        this.#base.command === undefined ? this.#logins(this.#addSharedLogins(readAgain)) : () => ({}),
       reports: manager.add(this.#reports(), remembering),
       sources: manager.add(new SourceWatches(home, { wake: readAgain, fault }), remembering),
       hookJobs: manager.add(new HookJobs(home.client, { wake, fault }), remembering),
       wakeups: manager.add(new Wakeups(wake, log), remembering),
     };
+  }
+
+  #logins(shared: SharedLogins): Services['loginsOf'] {
+    return (owner) => ({
+      sharedLogins: shared.all,
+      accountOf: async (identity) =>
+        await (
+          await import('./run/loginAccount.ts')
+        ).loginAccountOf(owner, identity, this.#services, this.#options),
+    });
   }
 
   #addSharedLogins(readAgain: (key: string) => void): SharedLogins {

@@ -167,11 +167,12 @@ export class KubeClient {
   async create<T extends KubeObject>(
     resource: ApiResource,
     object: T,
-    options: CreateOptions = {},
+    options: CreateOptions & { subresource?: 'token' } = {},
   ): Promise<T> {
+    const [{ namespace, name }, { subresource }] = [object.metadata, options];
     const response = await this.#send({
       method: 'POST',
-      path: resourcePath(resource, object.metadata.namespace),
+      path: resourcePath(resource, namespace, subresource && name, subresource),
       query: {
         fieldManager: options.fieldManager,
         fieldValidation: 'Strict',

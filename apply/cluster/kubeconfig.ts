@@ -35,6 +35,11 @@ export async function findKubeconfig(
   { metadata, spec }: Cluster,
   signal?: AbortSignal,
 ): Promise<ClusterKubeconfig> {
+  if (spec?.kubeconfig?.identity !== undefined)
+    throw new KubeconfigError(
+      'KubeconfigMissing',
+      'it has no stored token, and only the controller logs in with its identity',
+    );
   const { name = '', key = DEFAULTS.kubeconfigKey } = spec?.kubeconfig?.secretRef ?? {};
   const { namespace = '' } = metadata;
   const secret = await client.get<DataObject>(SECRETS, { namespace, name }, { signal }).catch(unlessGone);

@@ -55,7 +55,7 @@ export async function fetchContent(
         ).missingBases({ source, bases, content: release.spec.content ?? {} }),
       keys: async () => {
         if (session.confined !== undefined)
-          return await fetchKeys(session.client, release, session.confined.sources);
+          return await fetchKeys(session.client, release, session.confined.sources, cannotLogIn);
         const own = release.spec.content?.decryption && ownKeys(release.spec.content);
         return own?.identities.length === 0
           ? await fetchKeys(session.client, release, new AllowedNetworks({ local: true }))
@@ -100,6 +100,7 @@ export async function withDownloads<T>(
     return await use({
       client,
       sharedLogins,
+      accountOf: confined && cannotLogIn,
       ownLogin:
         confined === undefined && opened !== undefined
           ? async (type, url) => await (await import('./ownLogin.ts')).ownLogin(type, url, opened.env)
@@ -127,6 +128,13 @@ export async function withDownloads<T>(
   } finally {
     if (root !== undefined) await rm(await root, { recursive: true, force: true });
   }
+}
+
+function cannotLogIn(): Promise<never> {
+  const advice = 'use kubectl convoy release diff, with a login of your own';
+  return Promise.reject(
+    new SourceError(`it has an identity, with which the dashboard cannot log in: ${advice}`),
+  );
 }
 
 /** The downloaded files are removed before the render. */

@@ -10,6 +10,7 @@ import type { Release } from '../../api/release.ts';
 import { type ControllerShard, holdsCluster } from '../../engine/shards/shard.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
+import { SECRETS, SERVICE_ACCOUNTS } from '../../kube/resource.ts';
 import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
 import { Halt } from '../base/halt.ts';
@@ -18,8 +19,9 @@ import { writeStatus } from '../base/own.ts';
 import { actingFor } from '../run/actingFor.ts';
 import { HOME, type Services } from '../run/services.ts';
 import { clusterStatus, holdCluster, releaseCluster, releaseFormerSecret } from './cluster.ts';
-import { type ClusterKubeconfig, findKubeconfig, KubeconfigError } from '../../apply/cluster/kubeconfig.ts';
+import { findKubeconfig, KubeconfigError } from '../../apply/cluster/kubeconfig.ts';
 import {
+  type ClusterAccess,
   ClusterConnection,
   Connector,
   type ConnectorOptions,
@@ -309,19 +311,25 @@ export class Clusters {
     cluster: Cluster,
     link: ClusterConnection,
     signal: AbortSignal,
-  ): Promise<ClusterKubeconfig | NotConnected | undefined> {
+  ): Promise<ClusterAccess | NotConnected | undefined> {
     const { client } = this.#home.home;
-    const ref = cluster.spec?.kubeconfig?.secretRef;
-    if (ref === undefined) return undefined;
+    if (isHomeCluster(cluster)) return undefined;
+    const { secretRef, identity } = cluster.spec?.kubeconfig ?? {};
+    const [type, name = ''] =
+      secretRef === undefined ? [SERVICE_ACCOUNTS, identity?.serviceAccountName] : [SECRETS, secretRef.name];
     link.follow(
       client,
-      { namespace: cluster.metadata.namespace ?? '', name: ref.name },
+      { type, namespace: cluster.metadata.namespace ?? '', name },
       {
         change: () => this.#loop.add(storeKey(cluster)),
         fault: this.#home.watchFault,
         crowd: () => this.#links.size,
       },
     );
+    if (secretRef === undefined)
+      return await (
+        await import('./identity.ts')
+      ).accessByIdentity(cluster, this.#home, () => this.#probeNow(link));
     try {
       return await findKubeconfig(client, cluster, signal);
     } catch (error) {
@@ -368,14 +376,14 @@ export class Clusters {
   }
 
   /** True if another Cluster in use names the same Secret. */
-  #sharesSecret(cluster: Cluster, secret = cluster.spec?.kubeconfig?.secretRef.name): boolean {
+  #sharesSecret(cluster: Cluster, secret = cluster.spec?.kubeconfig?.secretRef?.name): boolean {
     return this.#clusters
       .list()
       .some(
         (other) =>
           storeKey(other) !== storeKey(cluster) &&
           other.metadata.namespace === cluster.metadata.namespace &&
-          other.spec?.kubeconfig?.secretRef.name === secret &&
+          other.spec?.kubeconfig?.secretRef?.name === secret &&
           this.#countUsers(other) > 0,
       );
   }

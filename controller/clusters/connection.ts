@@ -11,7 +11,9 @@ import { KubeClient } from '../../kube/client.ts';
 import { connect } from '../../kube/config/config.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Fence } from '../../kube/lease/term.ts';
-import { SECRETS } from '../../kube/resource.ts';
+import type { ApiResource } from '../../kube/resource.ts';
+import { storeKey } from '../../api/object.ts';
+import type { ConnectionConfig } from '../../kube/transport/connection.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
 import { type AllowedNetworks, RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
 import { AnswerShare } from '../../kube/transport/answerShare.ts';
@@ -63,7 +65,7 @@ export class Connector {
   async probe(
     link: ClusterConnection,
     cluster: Cluster,
-    kubeconfig: ClusterKubeconfig | NotConnected | undefined,
+    kubeconfig: ClusterAccess | NotConnected | undefined,
     signal: AbortSignal,
   ): Promise<ProbeResult> {
     if (kubeconfig === undefined) {
@@ -76,12 +78,12 @@ export class Connector {
     }
     if (link.connection?.text !== kubeconfig.text) {
       await link.disconnect();
-      const refusal = await this.#connect(link, kubeconfig, this.#sharerOf(cluster));
+      const refusal = await this.#connect(link, kubeconfig, cluster);
       if (refusal !== undefined) return refusal;
     }
     return link.connection === undefined
       ? { reason: 'Unreachable', message: 'the connection was closed' }
-      : await probe(link.connection, signal, kubeconfig.secret.metadata.name);
+      : await probe(link.connection, signal, kubeconfig);
   }
 
   /** Who gets a share of memory and time. A team must not multiply its share by creating Clusters. */
@@ -91,12 +93,12 @@ export class Connector {
 
   async #connect(
     link: ClusterConnection,
-    kubeconfig: ClusterKubeconfig,
-    sharer: string,
+    kubeconfig: ClusterAccess,
+    cluster: Cluster,
   ): Promise<NotConnected | undefined> {
-    const { name, namespace = '' } = kubeconfig.secret.metadata;
+    const sharer = this.#sharerOf(cluster);
     try {
-      const config = await readKubeconfig(kubeconfig);
+      const config = 'config' in kubeconfig ? kubeconfig.config : await readKubeconfig(kubeconfig);
       const connected = connect(config, {
         userAgent: USER_AGENT,
         networks: this.#options.networks,
@@ -111,7 +113,7 @@ export class Connector {
       const transport = this.#options.fence.around(this.#room.around(connected, sharer));
       const client = new KubeClient(transport);
       const target = {
-        name: `${namespace}/${name}`,
+        name: storeKey('secret' in kubeconfig ? kubeconfig.secret : cluster),
         client,
         watcher: client,
         discovery: new Discovery(transport),
@@ -127,23 +129,41 @@ export class Connector {
       link.connection = {
         text: kubeconfig.text,
         server: config.server,
-        isAnonymous: (config.token ?? config.certPem) === undefined,
+        isAnonymous: (config.token ?? config.certPem ?? config.credentials) === undefined,
         transport,
         services: { ...this.#home, transport, target, observer, hookJobs, accounts },
       };
       return undefined;
     } catch (error) {
-      const refused = error instanceof RefusedAddressError ? notAllowed(name, error) : error;
+      const refused = error instanceof RefusedAddressError ? notAllowed(kubeconfig, error) : error;
       if (refused instanceof KubeconfigError) return { reason: refused.reason, message: refused.message };
       throw error;
     }
   }
 }
 
-function notAllowed(secret: string, { message, isLocal }: RefusedAddressError): KubeconfigError {
+function notAllowed(
+  access: ClusterAccess | undefined,
+  { message, isLocal }: RefusedAddressError,
+): KubeconfigError {
   const flag = isLocal ? '--allow-loopback-clusters' : '--remote-networks';
-  return refusedKubeconfig(secret, `${message} – the flag ${flag} of the controller can allow it`);
+  const why = `${message} – the flag ${flag} of the controller can allow it`;
+  return access !== undefined && 'secret' in access
+    ? refusedKubeconfig(access.secret.metadata.name, why)
+    : new KubeconfigError('KubeconfigRefused', `spec.kubeconfig.server: ${why}`);
 }
+
+/** The way into a Cluster that has an identity. */
+export interface IdentityAccess {
+  /** Stays the same after a renewal. */
+  text: string;
+  config: ConnectionConfig;
+  /** Removes the present token from a message. */
+  hide: (text: string) => string;
+  whyRejected: () => Promise<string>;
+}
+
+export type ClusterAccess = ClusterKubeconfig | IdentityAccess;
 
 /** A connection to one cluster, by one kubeconfig. */
 export interface Connection {
@@ -166,20 +186,20 @@ export class ClusterConnection {
   isHeld = false;
   /** The connection that the Releases were last woken for. */
   announced: Connection | undefined;
-  #secret: { name: string; stop: AbortController } | undefined;
+  #followed: { name: string; stop: AbortController } | undefined;
 
-  /** Watches the Secret with the kubeconfig. The watch only reports changes; its content is not kept in memory. */
+  /** Watches the Secret with the kubeconfig, or the ServiceAccount of the identity. Its content is not kept in memory. */
   follow(
     client: KubeClient,
-    { namespace, name }: { namespace: string; name: string },
+    { type, namespace, name }: { type: ApiResource; namespace: string; name: string },
     on: { change: () => void; fault: (fault: ReflectorFault) => void; crowd: () => number },
   ): void {
-    if (this.#secret?.name === name) return;
-    this.#secret?.stop.abort();
+    if (this.#followed?.name === `${type.kind} ${name}`) return;
+    this.#followed?.stop.abort();
     const stop = new AbortController();
-    this.#secret = { name, stop };
+    this.#followed = { name: `${type.kind} ${name}`, stop };
     const scope = { namespace, fieldSelector: `metadata.name=${name}` };
-    const reflector = versionReflector(client, SECRETS, scope, { onFault: on.fault, crowd: on.crowd });
+    const reflector = versionReflector(client, type, scope, { onFault: on.fault, crowd: on.crowd });
     reflector.onChange(on.change);
     void reflector.run(stop.signal);
   }
@@ -195,8 +215,8 @@ export class ClusterConnection {
   }
 
   async close(): Promise<void> {
-    this.#secret?.stop.abort();
-    this.#secret = undefined;
+    this.#followed?.stop.abort();
+    this.#followed = undefined;
     await this.disconnect();
   }
 }
@@ -223,7 +243,7 @@ const TIMEOUT_MS = 10_000;
 async function probe(
   { transport, isAnonymous, server }: Pick<Connection, 'transport' | 'isAnonymous' | 'server'>,
   signal: AbortSignal,
-  secret = '',
+  access?: ClusterAccess,
 ): Promise<ProbeResult> {
   const startedAt = performance.now();
   try {
@@ -238,17 +258,22 @@ async function probe(
     };
   } catch (error) {
     signal.throwIfAborted();
-    return notConnected(error, secret, { isAnonymous, server });
+    const found = notConnected(error, access, { isAnonymous, server });
+    if (access === undefined || 'secret' in access) return found;
+    return {
+      ...found,
+      message: found.reason === 'AccessDenied' ? await access.whyRejected() : access.hide(found.message),
+    };
   }
 }
 
 function notConnected(
   error: unknown,
-  secret: string,
+  access: ClusterAccess | undefined,
   { isAnonymous, server }: Pick<Connection, 'isAnonymous' | 'server'>,
 ): NotConnected {
   if (error instanceof ConnectionError && error.cause instanceof RefusedAddressError) {
-    const { reason, message } = notAllowed(secret, error.cause);
+    const { reason, message } = notAllowed(access, error.cause);
     return { reason, message };
   }
   if (error instanceof ApiError && (error.status === 401 || error.status === 403)) {

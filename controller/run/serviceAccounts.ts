@@ -5,6 +5,7 @@ import { SERVICE_ACCOUNTS } from '../../kube/resource.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
+import { Uses } from '../base/uses.ts';
 import type { ReleaseCallbacks } from '../base/wakeups.ts';
 
 /** A ServiceAccount, and the Release that acts as it. */
@@ -25,7 +26,10 @@ export class ServiceAccounts {
 
   readonly #stop = new AbortController();
   /** The Releases that need a ServiceAccount which the watch has not reported, by its `namespace/name`, each with its own request. */
-  readonly #waiting = new Map<string, Map<string, Promise<void>>>();
+  readonly #waiting = new Map<string, Map<string, Promise<unknown>>>();
+  /** The ServiceAccounts that log in, by `namespace/name`, and the Releases that use each. */
+  readonly #whole = new Map<string, KubeObject>();
+  readonly #readers = new Uses();
   /** Resolves when the first list is complete or has failed. */
   #started: Promise<unknown> | undefined;
 
@@ -40,6 +44,32 @@ export class ServiceAccounts {
         this.#waiting.delete(id);
       },
     });
+    this.#known.onChange((account) => {
+      const id = storeKey(account);
+      this.#whole.delete(id);
+      for (const release of Array.from(this.#readers.usersOf(id))) {
+        this.#readers.remove(release, id);
+        on.wake(release);
+      }
+    });
+  }
+
+  /** A ServiceAccount with its annotations, which the watch does not keep. The Release is woken when it changes. @throws like `require` */
+  async read(actor: Actor): Promise<KubeObject> {
+    const id = `${actor.namespace}/${actor.name}`;
+    await this.require(actor);
+    this.#readers.add(actor.release, id);
+    const known = this.#whole.get(id);
+    const version = this.#known.isFollowing ? this.#known.get(id)?.metadata.resourceVersion : undefined;
+    if (known !== undefined && known.metadata.resourceVersion === version) return known;
+    const live = await this.#read(actor.namespace, actor.name);
+    this.#whole.set(id, live);
+    return live;
+  }
+
+  forget(release: string): void {
+    for (const id of this.#readers.forget(release))
+      if (this.#readers.usersOf(id).size === 0) this.#whole.delete(id);
   }
 
   /**
@@ -50,7 +80,7 @@ export class ServiceAccounts {
     await (this.#started ??= this.#start());
     const id = `${namespace}/${name}`;
     if (this.#known.isFollowing && this.#known.get(id) !== undefined) return;
-    const waiting = this.#waiting.getOrInsertComputed(id, () => new Map<string, Promise<void>>());
+    const waiting = this.#waiting.getOrInsertComputed(id, () => new Map<string, Promise<unknown>>());
     // A ServiceAccount that does not exist is asked for once: the watch reports it when somebody creates it.
     const answer =
       (this.#known.isFollowing ? waiting.get(release) : undefined) ?? this.#read(namespace, name);
@@ -77,9 +107,10 @@ export class ServiceAccounts {
   }
 
   /** The watch may report a new ServiceAccount later than the API server knows it. */
-  async #read(namespace: string, name: string): Promise<void> {
+  async #read(namespace: string, name: string): Promise<KubeObject> {
     const found = await this.#client.get(SERVICE_ACCOUNTS, { namespace, name }).catch(unlessGone);
     if (found === undefined) throw missing(namespace, name);
+    return found;
   }
 
   stop(): void {

@@ -71,8 +71,8 @@ export interface Services {
   reports: Reports;
   sources: SourceWatches;
   remoteSources: RemoteSources;
-  /** A command has none. */
-  sharedLogins: Logins['sharedLogins'];
+  /** The shared logins and identities of a Release or set. A command has none. */
+  loginsOf: (owner: Release | ReleaseSet) => Logins;
   wakeups: Wakeups;
   /** The Jobs of running hooks on `target`. */
   hookJobs: HookJobs;

@@ -11,6 +11,7 @@ import { mutationProblems } from './mutations.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { selectorProblems } from './selectors.ts';
 import { waitWarnings } from '../waves/waits.ts';
+import { identityProblems } from './identity.ts';
 import { contentTypeOf } from '../source/contentType.ts';
 import { validate } from '../../api/validation/validate.ts';
 
@@ -34,7 +35,13 @@ function reviewFields(release: Release, at: InlineOptions, warnings: readonly st
   // Invalid mutations are not applied here, so that their errors are not reported twice.
   const inline = reviewInline(release, { ...at, mutations: ofFields.length === 0 ? spec.mutations : [] });
   return {
-    problems: [...ofFields, ...localRuleProblems(spec), ...hookProblems(spec), ...inline.problems],
+    problems: [
+      ...ofFields,
+      ...localRuleProblems(spec),
+      ...hookProblems(spec),
+      ...identityProblems(spec),
+      ...inline.problems,
+    ],
     warnings: [
       ...warnings,
       ...localRuleWarnings(spec),

@@ -3,8 +3,9 @@ import type { KubeObject } from '../../api/object.ts';
 import type { RenderLimits } from '../objects/limits.ts';
 import { reviewFleet, reviewFleetAction } from './fleet.ts';
 import { reviewRuleSet } from './healthRules.ts';
+import { reviewCluster } from './identity.ts';
 import { reviewRelease } from './release.ts';
-import { type Review, reviewSchema } from './review.ts';
+import type { Review } from './review.ts';
 import { reviewSet } from './set.ts';
 
 type Reviewer = (object: KubeObject, namespace: string, limits?: Partial<RenderLimits>) => Promise<Review>;
@@ -12,8 +13,7 @@ type Reviewer = (object: KubeObject, namespace: string, limits?: Partial<RenderL
 /** The review function of each kind that users write. */
 const REVIEWS: Readonly<Partial<Record<ConvoyKind, Reviewer>>> = {
   Release: reviewRelease,
-  // Everything else about a Cluster depends on its Secret and is reported in its status.
-  Cluster: (cluster) => reviewSchema(cluster),
+  Cluster: reviewCluster,
   GlobalHealthRuleSet: reviewRuleSet,
   Fleet: reviewFleet,
   FleetAction: reviewFleetAction,

@@ -1,4 +1,5 @@
 import { UPDATE_POLICY } from '../../api/annotations.ts';
+import { keyIdentityIn } from './fluxIdentity.ts';
 import { parseDuration } from '../../api/duration.ts';
 import { groupOf } from '../../api/object.ts';
 import { defined } from '../objects/value.ts';
@@ -54,7 +55,7 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
           buildMetadata: spec.texts('buildMetadata'),
           images: spec.list('images').map(imageOf),
         },
-        decryption: decryptionOf(spec),
+        decryption: decryptionOf(spec, from, around),
         substitute: hasVariables ? (postBuild.text('substituteStrategy') ?? 'WithVariables') : undefined,
         undefinedVariables: hasVariables ? 'Fail' : undefined,
         variables: withoutLineBreaks(postBuild.textMap('substitute')),
@@ -162,7 +163,7 @@ export function commonOf(
   kubeConfig.note(
     'edit',
     'configMapRef',
-    'Convoy does not use the identity of a cloud: create a Cluster, and name it in clusterRef (docs/guides/clusters.md)',
+    'create a Cluster with an identity, and name it in clusterRef (docs/reference/identity.md)',
   );
   if (name !== undefined)
     cluster.report(
@@ -192,24 +193,21 @@ export function commonOf(
   };
 }
 
-function decryptionOf(spec: Fields): object | undefined {
+function decryptionOf(spec: Fields, from: Foreign, around: Surroundings): object | undefined {
   if (!spec.has('decryption')) return undefined;
   const decryption = spec.at('decryption');
   decryption.note('same', 'provider', 'there is only SOPS');
-  decryption.note(
-    'differs',
-    'serviceAccountName',
-    'Convoy does not use the identity of a cloud: put credentials into the Secret',
-  );
+  const identity = keyIdentityIn(decryption, from, around);
   const name = decryption.at('secretRef').text('name');
-  if (name === undefined)
+  if ((name ?? identity) === undefined)
     decryption.report(
       'differs',
       '',
-      `Convoy has no key or identity for the whole controller: if files are encrypted, put a key or credentials for them into the Secret ${KEY_SECRET}`,
+      `Convoy has no key or identity for the whole controller: if files are encrypted, put a key or credentials for them into the Secret ${KEY_SECRET}, or set identity`,
     );
+  const secretRef = name === undefined && identity !== undefined ? undefined : { name: name ?? KEY_SECRET };
   // Flux does not check the MAC.
-  return { sops: { secretRef: { name: name ?? KEY_SECRET }, ignoreMAC: true } };
+  return { sops: { secretRef, identity, ignoreMAC: true } };
 }
 
 function healthOf(spec: Fields): object | undefined {

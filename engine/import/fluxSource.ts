@@ -15,6 +15,7 @@ import {
 import { textsOf } from './kustomizeSettings.ts';
 import { parseKustomizeParts } from '../yaml/yaml.ts';
 import { withVerify } from '../source/signed.ts';
+import { withIdentity } from './fluxIdentity.ts';
 import { readFluxVerify } from './fluxVerify.ts';
 
 /** A source of Flux as that of a Release. */
@@ -262,11 +263,15 @@ function read({ object }: Foreign, wanted: Wanted, { from, findings }: Consumer)
     ?.split('\n')
     .filter((line) => !/^\s*(?:#|$)/.test(line));
   const sourceIgnore = patterns === undefined ? (kind === 'GitRepository' ? {} : undefined) : { patterns };
-  const source = READERS[kind]?.(spec, secret === undefined ? undefined : { name: secret }, wanted);
+  const [there = '', here = ''] = [metadata.namespace, from.object.metadata.namespace];
+  const source = withIdentity(
+    READERS[kind]?.(spec, secret === undefined ? undefined : { name: secret }, wanted),
+    spec,
+    { there, here },
+  );
   const interval = spec.text('interval');
   const verify = readFluxVerify(spec);
   spec.reportRest();
-  const [there = '', here = ''] = [metadata.namespace, from.object.metadata.namespace];
   const copy =
     secret !== undefined && there !== here && copied(spec, { name: secret, namespace: there }, here);
   return (
@@ -320,14 +325,6 @@ function copied(
 }
 
 function noteTheRest(spec: Fields, path = ''): void {
-  const cloud =
-    'Convoy does not use the identity of a cloud: if the source is private, name a Secret in secretRef';
-  spec.note(
-    ['generic', 'github'].includes(spec.text('provider') ?? '') ? 'same' : 'differs',
-    'provider',
-    cloud,
-  );
-  spec.note('differs', 'serviceAccountName', cloud);
   spec.note('same', 'timeout', 'the controller limits the time of all fetches');
   spec.note('same', 'accessFrom', 'each Release fetches its source itself');
   spec.note('differs', 'passCredentials', 'the credentials of a repository are not sent to other hosts');

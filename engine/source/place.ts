@@ -22,7 +22,7 @@ export function followedBy({ git, chart, oci, http }: Source, revision: string):
   // A web server may send each login something else.
   if (http !== undefined) return canonicalJson(http);
   const { url = '', ...rest } = { ...chart, ...oci };
-  return canonicalJson([url.replace(/\/+$/, ''), omit(rest, 'secretRef', 'insecure', 'verify')]);
+  return canonicalJson([url.replace(/\/+$/, ''), omit(rest, 'secretRef', 'identity', 'insecure', 'verify')]);
 }
 
 function repositoryOf(url: string): string {

@@ -42,8 +42,23 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
  * @returns lines that say what to do about a Cluster with this reason; those that begin with `kubectl ` are commands to copy
  */
 export function clusterRemedy(cluster: Cluster, reason: string): string[] {
-  const lines = reason === '-' ? remedyForNoStatus() : known(reason)(cluster);
+  const lines =
+    reason === '-' ? remedyForNoStatus() : (ofIdentity(cluster, reason) ?? known(reason)(cluster));
   return [...lines, ...(cluster.spec?.paused === true ? resume(cluster) : [])];
+}
+
+function ofIdentity(
+  { metadata: { namespace = '', name }, spec }: Cluster,
+  reason: string,
+): string[] | undefined {
+  if (spec?.kubeconfig?.identity === undefined) return undefined;
+  if (reason === 'KubeconfigRefused')
+    return ['Fix spec.kubeconfig:', `kubectl -n ${namespace} edit ${CLUSTERS} ${name}`];
+  return reason === 'AccessDenied'
+    ? [
+        'Do what the message above says (docs/reference/identity.md). Convoy retries automatically, at least every 30 s.',
+      ]
+    : undefined;
 }
 
 function known(reason: string): ClusterRemedy {

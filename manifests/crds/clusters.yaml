@@ -50,7 +50,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "A cluster that Releases are applied to: the one that the controller runs on, or another one through the kubeconfig in a Secret."
+          description: "A cluster that Releases are applied to: the one that the controller runs on, or another one through the kubeconfig in a Secret or an identity."
           properties:
             apiVersion:
               type: string
@@ -65,8 +65,6 @@ spec:
               properties:
                 kubeconfig:
                   type: object
-                  required:
-                    - secretRef
                   properties:
                     secretRef:
                       type: object
@@ -86,7 +84,48 @@ spec:
                           pattern: ^[-._a-zA-Z0-9]+$
                           maxLength: 253
                       description: The Secret that contains the kubeconfig. Exec and auth-provider plugins and references to files are not allowed in it.
+                    server:
+                      type: string
+                      description: "Instead of a Secret: the address of the API server."
+                      pattern: ^https://[^/]+.*$
+                      maxLength: 2048
+                    certificateAuthorityData:
+                      type: string
+                      description: "The authority of that server, as in a kubeconfig. Default: those of the system."
+                      minLength: 1
+                      maxLength: 65536
+                    identity:
+                      type: object
+                      required:
+                        - provider
+                        - serviceAccountName
+                      properties:
+                        provider:
+                          type: string
+                          enum:
+                            - AWS
+                            - Google
+                            - Azure
+                            - Kubernetes
+                          description: Kubernetes for its own JWT authentication, or the cloud of the cluster.
+                        serviceAccountName:
+                          type: string
+                          description: The ServiceAccount that logs in, in the namespace of the Cluster. It must be allowed to create its own tokens.
+                          minLength: 1
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          maxLength: 253
+                        cluster:
+                          type: string
+                          description: "For AWS: the ARN of the cluster."
+                          minLength: 1
+                          maxLength: 256
+                      description: Logs in to `server` as a ServiceAccount, without a stored token.
                   description: If absent, this is the cluster that the controller runs on.
+                  x-kubernetes-validations:
+                    - rule: "[has(self.secretRef), has(self.server)].filter(set, set).size() == 1"
+                      message: set exactly one of secretRef and server
+                    - rule: has(self.server) == has(self.identity) && (has(self.server) || !has(self.certificateAuthorityData))
+                      message: server needs identity, and identity and certificateAuthorityData need server
                 namespaces:
                   type: array
                   items:

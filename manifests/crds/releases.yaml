@@ -215,6 +215,25 @@ spec:
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               maxLength: 253
                           description: A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.
+                        identity:
+                          type: object
+                          required:
+                            - provider
+                          properties:
+                            provider:
+                              type: string
+                              enum:
+                                - AWS
+                                - Google
+                                - Azure
+                              description: The cloud of the registry.
+                            serviceAccountName:
+                              type: string
+                              description: "The ServiceAccount that logs in, in the same namespace. Default: the one that the Release or set acts as."
+                              minLength: 1
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              maxLength: 253
+                          description: "For an oci:// address: logs in to the registry of a cloud as a ServiceAccount, without a stored password."
                         verify:
                           type: object
                           properties:
@@ -406,6 +425,25 @@ spec:
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               maxLength: 253
                           description: As for `http`, or as for `oci` if the URL starts with oci://.
+                        identity:
+                          type: object
+                          required:
+                            - provider
+                          properties:
+                            provider:
+                              type: string
+                              enum:
+                                - AWS
+                                - Google
+                                - Azure
+                              description: The cloud of the registry.
+                            serviceAccountName:
+                              type: string
+                              description: "The ServiceAccount that logs in, in the same namespace. Default: the one that the Release or set acts as."
+                              minLength: 1
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              maxLength: 253
+                          description: "For an oci:// address: logs in to the registry of a cloud as a ServiceAccount, without a stored password."
                         verify:
                           type: object
                           properties:
@@ -683,6 +721,25 @@ spec:
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       maxLength: 253
                                   description: A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.
+                                identity:
+                                  type: object
+                                  required:
+                                    - provider
+                                  properties:
+                                    provider:
+                                      type: string
+                                      enum:
+                                        - AWS
+                                        - Google
+                                        - Azure
+                                      description: The cloud of the registry.
+                                    serviceAccountName:
+                                      type: string
+                                      description: "The ServiceAccount that logs in, in the same namespace. Default: the one that the Release or set acts as."
+                                      minLength: 1
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                      maxLength: 253
+                                  description: "For an oci:// address: logs in to the registry of a cloud as a ServiceAccount, without a stored password."
                                 verify:
                                   type: object
                                   properties:
@@ -874,6 +931,25 @@ spec:
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       maxLength: 253
                                   description: As for `http`, or as for `oci` if the URL starts with oci://.
+                                identity:
+                                  type: object
+                                  required:
+                                    - provider
+                                  properties:
+                                    provider:
+                                      type: string
+                                      enum:
+                                        - AWS
+                                        - Google
+                                        - Azure
+                                      description: The cloud of the registry.
+                                    serviceAccountName:
+                                      type: string
+                                      description: "The ServiceAccount that logs in, in the same namespace. Default: the one that the Release or set acts as."
+                                      minLength: 1
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                      maxLength: 253
+                                  description: "For an oci:// address: logs in to the registry of a cloud as a ServiceAccount, without a stored password."
                                 verify:
                                   type: object
                                   properties:
@@ -1362,8 +1438,6 @@ spec:
                       properties:
                         sops:
                           type: object
-                          required:
-                            - secretRef
                           properties:
                             secretRef:
                               type: object
@@ -1377,10 +1451,33 @@ spec:
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   maxLength: 253
                               description: A Secret with keys of age (*.agekey) or OpenPGP (*.asc), or with credentials for Vault or a KMS.
+                            identity:
+                              type: object
+                              required:
+                                - provider
+                              properties:
+                                provider:
+                                  type: string
+                                  enum:
+                                    - AWS
+                                    - Google
+                                    - Azure
+                                    - Kubernetes
+                                  description: The cloud of the KMS, or Kubernetes for Vault.
+                                serviceAccountName:
+                                  type: string
+                                  description: "The ServiceAccount that logs in, in the same namespace. Default: the one that the Release or set acts as."
+                                  minLength: 1
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  maxLength: 253
+                              description: Logs in to a key service as a ServiceAccount, without stored credentials.
                             ignoreMAC:
                               type: boolean
                               description: "If true, files whose unencrypted values were edited by hand are used, as Flux uses them. Default: false."
                           description: Files that SOPS has encrypted.
+                          x-kubernetes-validations:
+                            - rule: "[has(self.secretRef), has(self.identity)].filter(set, set).size() >= 1"
+                              message: set secretRef, identity, or both
                       description: How encrypted files are decrypted.
                     remotes:
                       type: array
@@ -1406,6 +1503,25 @@ spec:
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 maxLength: 253
                             description: As for a source at that address.
+                          identity:
+                            type: object
+                            required:
+                              - provider
+                            properties:
+                              provider:
+                                type: string
+                                enum:
+                                  - AWS
+                                  - Google
+                                  - Azure
+                                description: The cloud of the registry.
+                              serviceAccountName:
+                                type: string
+                                description: "The ServiceAccount that logs in, in the same namespace. Default: the one that the Release or set acts as."
+                                minLength: 1
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                maxLength: 253
+                            description: "For an oci:// address: logs in to the registry of a cloud as a ServiceAccount, without a stored password."
                           verify:
                             type: object
                             properties:

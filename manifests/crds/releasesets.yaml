@@ -228,6 +228,25 @@ spec:
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 maxLength: 253
                             description: As for spec.source.oci of a Release.
+                          identity:
+                            type: object
+                            required:
+                              - provider
+                            properties:
+                              provider:
+                                type: string
+                                enum:
+                                  - AWS
+                                  - Google
+                                  - Azure
+                                description: The cloud of the registry.
+                              serviceAccountName:
+                                type: string
+                                description: "The ServiceAccount that logs in, in the same namespace. Default: the one that the Release or set acts as."
+                                minLength: 1
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                maxLength: 253
+                            description: "For an oci:// address: logs in to the registry of a cloud as a ServiceAccount, without a stored password."
                           insecure:
                             type: boolean
                             description: "If true, plain HTTP is used. Default: false."

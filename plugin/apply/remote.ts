@@ -43,6 +43,7 @@ function addressedSource(flags: Flags, before: Source): Source {
         ...wanted,
         ...pinned,
         ...(access.secretRef && { secretRef: access.secretRef }),
+        ...(access.identity && { identity: access.identity }),
         ...secret,
       },
     };
@@ -72,11 +73,11 @@ function addressedSource(flags: Flags, before: Source): Source {
 function accessTo(
   address: string | undefined,
   { chart, oci }: Source,
-): Pick<NonNullable<Source['oci']>, 'secretRef' | 'insecure'> {
+): Pick<NonNullable<Source['oci']>, 'secretRef' | 'identity' | 'insecure'> {
   const before =
     chart === undefined ? oci : { ...chart, url: `${chart.url}/${chart.name}`, insecure: undefined };
   if (before === undefined || before.url !== address) return {};
-  return defined({ secretRef: before.secretRef, insecure: before.insecure });
+  return defined({ secretRef: before.secretRef, identity: before.identity, insecure: before.insecure });
 }
 
 function isArchiveUrl(address: string): boolean {

@@ -32,6 +32,8 @@ export interface FlagSpec {
 }
 
 const toggle = (description: string): FlagSpec & { type: 'boolean' } => ({ type: 'boolean', description });
+const IDENTITIES = ['Kubernetes', 'AWS', 'Google', 'Azure', 'none'] as const;
+
 const text = (value: string, description: string): FlagSpec => ({ type: 'string', value, description });
 const list = (value: string, description: string): FlagSpec & { array: true } => ({
   ...text(value, description),
@@ -91,6 +93,15 @@ export const FLAGS = {
     ...text('RIGHTS', `What Releases may write: ${GRANTS.join(', ')} (default: you are asked)`),
     choices: GRANTS,
   },
+  identity: {
+    ...text(
+      'PROVIDER',
+      `Store no token, and log in as a ServiceAccount: ${IDENTITIES.join(', ')} (default: as before)`,
+    ),
+    choices: IDENTITIES,
+  },
+  'target-user': text('NAME', 'With --identity: the user that the target knows this login as'),
+  'eks-cluster': text('ARN', 'With --identity AWS: the ARN of the cluster'),
   team: list(
     'NAMESPACE',
     'Namespace whose Releases get the rights of --grant; repeatable (default: that of the context)',
@@ -253,6 +264,7 @@ interface Converted {
   wave: number | undefined;
   allowUnready: number;
   grant: Grant | undefined;
+  identity: (typeof IDENTITIES)[number] | undefined;
   members: string[];
   controllerArgs: string[];
   architectures: string[];
@@ -311,6 +323,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>, own: readon
     wave: given.wave === undefined ? undefined : wholeNumber('wave', given.wave),
     allowUnready: wholeNumber('allow-unready', given.allowUnready),
     grant: given.grant === undefined ? undefined : choice('grant', given.grant, GRANTS),
+    identity: given.identity === undefined ? undefined : choice('identity', given.identity, IDENTITIES),
     members: given.members.map(resourceName),
     controllerArgs: given.controllerArg.map(programFlag),
     architectures: given.arch.map((name) => choice('arch', name, ['amd64', 'arm64'])),

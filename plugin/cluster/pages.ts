@@ -53,6 +53,9 @@ function facts(cluster: Cluster, releases: readonly Release[], page: Page): stri
 
 function connectionText(cluster: Cluster): string {
   if (isHomeCluster(cluster)) return "direct: this is the controller's own cluster";
+  const { server = '', identity } = cluster.spec?.kubeconfig ?? {};
+  if (identity !== undefined)
+    return `${server}, as ServiceAccount ${identity.serviceAccountName} by ${identity.provider}`;
   const { name, key } = secretOf(cluster);
   return `kubeconfig in key ${key} of Secret ${name}`;
 }

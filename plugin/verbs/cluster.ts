@@ -10,6 +10,9 @@ export const CLUSTER_VERBS: readonly Verb[] = [
       'target-context',
       'grant',
       'team',
+      'identity',
+      'target-user',
+      'eks-cluster',
       'label',
       'server',
       'tls-server-name',
@@ -32,6 +35,10 @@ export const CLUSTER_VERBS: readonly Verb[] = [
       [
         'cluster add prod -n clusters --target-context prod --grant edit --team shop',
         'Share it with the namespace shop',
+      ],
+      [
+        'cluster add prod --target-context prod --identity Kubernetes --target-user convoy:prod',
+        'Store no token',
       ],
       ['cluster add prod --target-context prod --label tier=1', 'Replace its token, and set a label'],
       [

@@ -39,13 +39,16 @@ export async function fetchBases(
       );
     for (const { base, entry } of permitted)
       bases.push({
-        ...(await fetch(verifiedAsIn(entry, sourceFor(base, entry.secretRef)), base, bases.length)),
+        ...(await fetch(verifiedAsIn(entry, sourceFor(base, entry)), base, bases.length)),
         base,
       });
   }
 }
 
-function sourceFor(base: RemoteBase, secretRef: { name: string } | undefined): Source {
+function sourceFor(
+  base: RemoteBase,
+  { secretRef, identity }: NonNullable<Content['remotes']>[number],
+): Source {
   const { kind, url, ref } = base;
   const common = { url, ...(secretRef && { secretRef }) };
   if (kind === 'http') return { http: common };
@@ -54,6 +57,7 @@ function sourceFor(base: RemoteBase, secretRef: { name: string } | undefined): S
     return {
       chart: {
         ...common,
+        ...(identity && { identity }),
         ...chartAt(base),
         ...(EXACT_VERSION.test(version) ? { version } : { semver: version }),
       },

@@ -141,10 +141,10 @@ export async function fetchAlone(
 /** The login of a user is only looked for if the server asks for one. */
 export async function withLogins<T>(
   { metadata: { namespace = '' } }: Pick<Owner, 'metadata'>,
-  { client, sharedLogins, ownLogin }: Downloader,
+  { client, sharedLogins, accountOf, ownLogin }: Downloader,
   fetch: (place: NamespaceReader) => Promise<T>,
 ): Promise<T> {
-  const place = { client, namespace, sharedLogins };
+  const place = { client, namespace, sharedLogins, accountOf };
   try {
     return await fetch(place);
   } catch (error) {
@@ -190,7 +190,7 @@ async function fetchDependencies(
     );
   const fetched = [];
   for (const [index, { wanted, entry }] of permitted.entries()) {
-    const { secretRef } = entry;
+    const { secretRef, identity } = entry;
     const { name, repository: url, range } = wanted;
     if (URL.parse(url)?.password !== '' || url.length > 2048 || range.length > 256)
       throw new SourceError(
@@ -205,6 +205,7 @@ async function fetchDependencies(
       name,
       ...(version === undefined ? { semver: range } : { version }),
       ...(secretRef && { secretRef }),
+      ...(identity && { identity }),
     };
     const content = await named(
       `dependency ${name}`,

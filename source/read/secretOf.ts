@@ -5,6 +5,9 @@ import {
   type SharedLogin,
   sharedLoginFor,
 } from '../../engine/source/sharedLogin.ts';
+import type { Identity } from '../../api/identity.ts';
+import { problemOfRegistry, registryHostOf } from '../../engine/identity/hosts.ts';
+import type { LoginAccount } from '../identity/account.ts';
 import type { DataObject } from '../../engine/source/variables.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
@@ -18,7 +21,9 @@ import type { Verify } from '../../api/release.ts';
 
 interface Addressed {
   url: string;
+  insecure?: boolean;
   secretRef?: { name: string };
+  identity?: Identity;
 }
 
 /**
@@ -27,17 +32,50 @@ interface Addressed {
  * @throws SourceError if its Secret does not exist, or its URL has any
  */
 export async function secretOf(
-  { url, secretRef }: Addressed,
+  source: Addressed,
   place: NamespaceReader,
   shares?: Omit<Asker, 'namespace'>,
 ): Promise<SourceSecret | undefined> {
+  const { url, secretRef, identity } = source;
   refuseCredentials(url);
+  if (identity !== undefined) return await withIdentity(source, identity, place);
   if (secretRef !== undefined) return await readSecret(place, secretRef.name);
   const { sharedLogins, ownLogin, namespace } = place;
   const shared = shares && sharedLogins && sharedLoginFor(await sharedLogins(), { ...shares, namespace });
   if (shared !== undefined) return { name: shared.name, values: shared.values, sharedFor: shared.url };
   const login = (await OWN_MACHINE.loginFor?.(url)) ?? (shares && (await ownLogin?.(shares.type, url)));
-  return login && { name: '(your own login)', values: new Map(Object.entries(login)) };
+  return login && { name: OWN_LOGIN, values: new Map(Object.entries(login)) };
+}
+
+const OWN_LOGIN = '(your own login)';
+
+/** Its Secret can only add a certificate. A command has the login of its user instead. */
+async function withIdentity(
+  source: Addressed,
+  identity: Identity,
+  place: NamespaceReader,
+): Promise<SourceSecret | undefined> {
+  const { url, secretRef } = source;
+  const problem = problemOfRegistry(identity.provider, source);
+  if (problem !== undefined) throw new SourceError(`the identity of ${url} cannot be used: ${problem}`);
+  const { name = '', values = new Map<string, string>() } =
+    (secretRef && (await readSecret(place, secretRef.name))) ?? {};
+  if (values.has('password') || values.has('.dockerconfigjson'))
+    throw new SourceError(
+      `Secret ${name} (from secretRef) has a login, and ${url} has an identity too: remove one of them`,
+    );
+  const account = await place.accountOf?.(identity);
+  if (account !== undefined) {
+    const { registryLogin } = await import('../identity/destinations.ts');
+    return {
+      name,
+      values,
+      identity: { login: registryLogin(account, registryHostOf(url) ?? ''), label: account.label },
+    };
+  }
+  const own = (await OWN_MACHINE.loginFor?.(url)) ?? (await place.ownLogin?.('oci', url));
+  const all = new Map([...values, ...Object.entries(own ?? {})]);
+  return all.size === 0 ? undefined : { name: name || OWN_LOGIN, values: all };
 }
 
 /** A login is not shared over plain HTTP. */
@@ -87,8 +125,10 @@ async function readSecret(place: NamespaceReader, name: string, field = 'secretR
   };
 }
 
-/** For sources without a `secretRef`. */
+/** The logins that no `secretRef` names. */
 export interface Logins {
+  /** The ServiceAccount that an `identity` logs in as. @throws SourceError */
+  accountOf?: ((identity: Identity) => Promise<LoginAccount>) | undefined;
   /** All valid ones. @throws SourceError */
   sharedLogins?: (() => Promise<readonly SharedLogin[]>) | undefined;
   /** The login of the user of a command, with the keys that a Secret would have. */

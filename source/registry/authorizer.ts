@@ -18,6 +18,8 @@ export interface AuthorizerOptions {
   fetchToken: (url: URL, headers: Record<string, string>, form?: URLSearchParams) => Promise<Answer>;
   /** Allows a token service without TLS. */
   plainHttp: boolean;
+  /** The one origin that a token service may have. */
+  onlyRealm?: string | undefined;
 }
 
 /** Authenticates with one registry: by `Basic`, or by `Bearer` with a token from its token service. */
@@ -117,6 +119,11 @@ export class Authorizer {
 
   #realm(realm: string): URL {
     const url = URL.parse(realm);
+    const { host, onlyRealm } = this.#options;
+    if (onlyRealm !== undefined && url?.origin !== onlyRealm)
+      throw new RegistryError(
+        `registry ${host} names a token service on another host, which must not get the login of an identity: use secretRef`,
+      );
     const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && this.#allowsPlain(url.host));
     if (url !== null && isSafe) return url;
     throw new RegistryError(

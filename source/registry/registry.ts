@@ -21,6 +21,8 @@ export interface RegistryOptions {
   repository: Repository;
   /** Called for each challenge, since credentials may be rotated; undefined for anonymous access. */
   credentials: () => Promise<RegistryCredentials | undefined>;
+  /** No token service on another host may get the credentials. */
+  isLoginForHost?: boolean;
   userAgent: string;
   /** Limit for one request including its retries, in milliseconds. */
   timeoutMs?: number;
@@ -78,6 +80,7 @@ export class Registry {
       host,
       credentials: options.credentials,
       plainHttp: origin.startsWith('http:'),
+      onlyRealm: options.isLoginForHost === true ? new URL(origin).origin : undefined,
       fetchToken: (url, headers, form) => this.#token(url, headers, form),
     });
   }

@@ -1,6 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { defined } from '../../engine/objects/value.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
+import type { Login } from '../identity/login.ts';
+import type { RegistryCredentials } from '../registry/credentials.ts';
 
 /** The decoded keys of the Secret that `secretRef` names. */
 export interface SourceSecret {
@@ -8,6 +10,8 @@ export interface SourceSecret {
   values: ReadonlyMap<string, string>;
   /** Set for a shared login: no address outside of this one may get it. */
   sharedFor?: string;
+  /** Set if a ServiceAccount logs in to the registry. */
+  identity?: { login: Login<RegistryCredentials>; label: string };
 }
 
 /** The keys of a Secret for git and HTTP sources. Most of them are those that Flux uses. */

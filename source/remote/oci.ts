@@ -4,7 +4,7 @@ import { LoginNeeded, SourceError } from '../../engine/source/fetched.ts';
 import { newest } from '../../engine/source/semver.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
 import { type Descriptor, digestOfTag, downloadBlob, getManifest, listTags } from '../registry/content.ts';
-import { credentialsIn } from '../registry/credentials.ts';
+import { credentialsIn, type RegistryCredentials } from '../registry/credentials.ts';
 import { NO_LOGIN, RegistryError } from '../registry/errors.ts';
 import { parseRepository } from '../registry/reference.ts';
 import { Registry } from '../registry/registry.ts';
@@ -30,6 +30,7 @@ export function ociRemote(
 ): Remote {
   const { url, tag, semver, digest, chartDigest, insecure = false } = source;
   const access = accessOf(secret);
+  const { identity } = secret ?? {};
   return {
     id: JSON.stringify([
       read === pull ? 'oci' : 'image',
@@ -41,25 +42,36 @@ export function ociRemote(
       insecure,
       access,
       trust,
+      identity?.login.key,
     ]),
     label: url,
     fetch: async (options) => {
-      const registry = registryOf(source, secret?.name ?? '', access, options);
+      const readAs = async (given?: RegistryCredentials): Promise<RemoteContent> => {
+        const registry = registryOf(source, secret?.name ?? '', { ...access, given }, options);
+        return await read(registry, source, options, trust).finally(() => registry.close());
+      };
       try {
-        return await read(registry, source, options, trust);
+        return await (identity === undefined ? readAs() : identity.login.use(readAs, isRejection));
       } catch (error) {
         if (!(error instanceof RegistryError)) throw error;
-        const remedy = error.cause instanceof NoResponse ? tlsRemedy(error.cause.message) : undefined;
+        const ofIdentity =
+          identity !== undefined && isRejection(error)
+            ? `let ${identity.label} pull from this repository`
+            : undefined;
+        const remedy = error.cause instanceof NoResponse ? tlsRemedy(error.cause.message) : ofIdentity;
         const message =
           remedy === undefined ? error.message : error.message.replace(/ – .*$/, ` – ${remedy}`);
         if (error.message.endsWith(NO_LOGIN) && (access.config ?? access.password) === undefined)
           throw new LoginNeeded(`${message}, or a shared login of an administrator`, { cause: error });
         throw new SourceError(message, { cause: error, retryAfterMs: error.retryAfterMs });
-      } finally {
-        await registry.close();
       }
     },
   };
+}
+
+/** ECR rejects an expired password with 403. */
+function isRejection(error: unknown): boolean {
+  return error instanceof RegistryError && (error.status === 401 || error.status === 403);
 }
 
 /** An image, whose revision is `TAG@DIGEST`. Its layers are not fetched. */
@@ -73,6 +85,8 @@ export function imageRemote(source: OciSource, secret: SourceSecret | undefined)
 
 interface Access extends SourceCredentials {
   config?: string | undefined;
+  /** The login of an identity. */
+  given?: RegistryCredentials | undefined;
 }
 
 /** A Helm repository of Flux or Argo CD has `username` and `password` instead of a Docker configuration. */
@@ -82,7 +96,8 @@ function accessOf(secret: SourceSecret | undefined): Access {
     config: secret.values.get(DOCKER_CONFIG),
     ...credentialsIfAny(secret, ['username', 'password', ...TLS_FIELDS]),
   };
-  if ((access.config ?? access.password ?? access.ca ?? access.cert) !== undefined) return access;
+  if ((access.config ?? access.password ?? access.ca ?? access.cert ?? secret.identity) !== undefined)
+    return access;
   throw new SourceError(
     `Secret ${secret.name} (from secretRef) has no key ${DOCKER_CONFIG}, password or ca.crt: create it with kubectl create secret docker-registry`,
   );
@@ -91,18 +106,19 @@ function accessOf(secret: SourceSecret | undefined): Access {
 function registryOf(
   { url, insecure = false }: OciSource,
   secretName: string,
-  { config, username = '', password, ...tls }: Access,
+  { config, given, username = '', password, ...tls }: Access,
   { networks, signal }: FetchOptions,
 ): Registry {
   const repository = parseRepository(url, { plainHttp: insecure });
   if ('problem' in repository) throw new SourceError(`spec.source.oci.url ${repository.problem}`);
-  const login = password === undefined ? undefined : { username, password };
+  const login = password === undefined ? given : { username, password };
   return new Registry({
     repository,
     networks,
     tls,
     signal,
     userAgent: 'convoy',
+    isLoginForHost: given !== undefined,
     credentials: () =>
       Promise.resolve(
         config === undefined ? login : credentialsIn(config, `Secret ${secretName}`, repository),

@@ -28,7 +28,7 @@ interface Service {
 const AZURE_VAULT =
   /^https:\/\/[\w-]+\.(?:vault|managedhsm)\.(?:azure\.net|azure\.cn|usgovcloudapi\.net)\/?$/;
 const AZURE_LOGIN = /^https:\/\/login\.(?:microsoftonline\.(?:com|us)|chinacloudapi\.cn)\/?$/;
-const PLAIN_PATH = /^(?:\/*\w[\w.-]*)(?:\/+\w[\w.-]*)*$/;
+export const PLAIN_PATH = /^(?:\/*\w[\w.-]*)(?:\/+\w[\w.-]*)*$/;
 
 /** By their names in the `sops` section of a file. */
 export const SERVICES: Readonly<Record<string, Service>> = {

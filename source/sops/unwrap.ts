@@ -17,6 +17,7 @@ import { trustedCertificates } from '../../runtime/web/trust.ts';
 import { Tunnel } from '../../runtime/web/tunnel.ts';
 import { findProgram } from '../programs/find.ts';
 import { type Entries, isInVault, type Login, SERVICES, vaultAddresses } from './credentials.ts';
+import type { KeyIdentity } from './identity.ts';
 import { runSops } from './program.ts';
 
 /** By the envelope and the credentials. After this time, a right that was taken away at the key service ends. */
@@ -30,31 +31,52 @@ const NO_PROGRAM = {
 interface KeySecret extends Pick<Keys, 'identities' | 'from'> {
   entries: Entries;
   networks: AllowedNetworks;
+  identity?: KeyIdentity | undefined;
 }
 
 /** @throws SourceError if a key service fails, which is tried again */
 export function unwrapWithSecret(envelope: Envelope, secret: KeySecret): Promise<Unwrapped> {
-  return cached([envelope, secret.entries], async () => {
-    const logins = new Map(
-      Object.entries(SERVICES).map(([kind, { login }]) => [kind, login(secret.entries)]),
-    );
+  const { entries, identity } = secret;
+  return cached([envelope, entries, identity?.key], async () => {
+    const logins = new Map(Object.entries(SERVICES).map(([kind, { login }]) => [kind, login(entries)]));
     if (secret.identities.length > 0)
       logins.set('age', { env: { SOPS_AGE_KEY: secret.identities.join('\n') } });
-    const usable = narrowed(envelope, (kind, one) => {
-      const login = logins.get(kind);
-      // A profile would replace the credentials of the Secret.
-      return login !== undefined && login.admits?.(one) !== false ? [omit(one, 'aws_profile')] : [];
+    const first =
+      identity && envelope.groups.flatMap((group) => group[identity.kind] ?? []).find(identity.admits);
+    if (identity === undefined || first === undefined) return await unwrapWith(logins, envelope, secret);
+    // A refused identity must not keep a stored key from opening the file, nor the other way round.
+    const stored = await unwrapWith(logins, envelope, secret).catch((error: unknown) => {
+      if (!(error instanceof SourceError)) throw error;
     });
-    if (usable === undefined) return lackOf(envelope, secret.from);
-    const program = await findProgram('sops');
-    if (program === undefined) return NO_PROGRAM;
-    return await runConfined(
-      program,
-      usable,
-      kindsIn(usable).flatMap((kind) => logins.get(kind) ?? []),
-      secret,
+    if (stored !== undefined && 'key' in stored) return stored;
+    const asAccount = { ...secret, lacks: `that ${identity.label} may decrypt with this key` };
+    return await identity.loginFor(first).use(
+      (login) =>
+        unwrapWith(logins.set(identity.kind, { ...login, admits: identity.admits }), envelope, asAccount),
+      (error) => error instanceof SourceError,
     );
   });
+}
+
+async function unwrapWith(
+  logins: ReadonlyMap<string, Login | undefined>,
+  envelope: Envelope,
+  secret: KeySecret & { lacks?: string },
+): Promise<Unwrapped> {
+  const usable = narrowed(envelope, (kind, one) => {
+    const login = logins.get(kind);
+    // A profile would replace the credentials of the Secret.
+    return login !== undefined && login.admits?.(one) !== false ? [omit(one, 'aws_profile')] : [];
+  });
+  if (usable === undefined) return lackOf(envelope, secret.from);
+  const program = await findProgram('sops');
+  if (program === undefined) return NO_PROGRAM;
+  return await runConfined(
+    program,
+    usable,
+    kindsIn(usable).flatMap((kind) => logins.get(kind) ?? []),
+    secret,
+  );
 }
 
 /** The user's token is only sent to the Vault in VAULT_ADDR, since somebody else may have written the file. */
@@ -122,7 +144,7 @@ async function runConfined(
   program: string,
   envelope: Envelope,
   logins: readonly Login[],
-  { entries, networks, from }: KeySecret,
+  { entries, networks, from, lacks = `the credentials in ${from}` }: KeySecret & { lacks?: string },
 ): Promise<Unwrapped> {
   const vaults = vaultAddresses(entries['sops.vault-address']);
   const tunnel = await Tunnel.open(networks);
@@ -131,6 +153,7 @@ async function runConfined(
   const files = Object.fromEntries(logins.flatMap((login) => Object.entries(login.files ?? {})));
   files['ca.crt'] = Buffer.from(trustedCertificates(entries['ca.crt']).join('\n'));
   const env = {
+    AZURE_TOKEN_CREDENTIALS: 'EnvironmentCredential',
     ...own,
     PATH: '/nonexistent',
     SSL_CERT_FILE: 'ca.crt',
@@ -143,7 +166,6 @@ async function runConfined(
     // The libraries of the clouds would ask the metadata service of the node, without a proxy.
     AWS_EC2_METADATA_DISABLED: 'true',
     GCE_METADATA_HOST: new URL(tunnel.url).host,
-    AZURE_TOKEN_CREDENTIALS: 'EnvironmentCredential',
   };
   try {
     return { key: await runSops(program, envelope, { env, files }) };
@@ -151,9 +173,10 @@ async function runConfined(
     if (!(error instanceof ProgramFailed)) throw error;
     const asked = kindsIn(envelope).flatMap((kind) => (kind === 'pgp' ? [] : (SERVICES[kind]?.name ?? [])));
     if (asked.length === 0 && error.limit === undefined) return lackOf(envelope, from);
-    const why = tunnel.problem ?? reasonIn(error, Object.values(own));
+    const why =
+      tunnel.problem ?? reasonIn(error, [...Object.values(own), files['azure.token']?.toString() ?? '']);
     throw new SourceError(
-      `${asked.join(' or ') || 'sops'} does not open the key of a SOPS file: ${why}: check the server, and the credentials in ${from}`,
+      `${asked.join(' or ') || 'sops'} does not open the key of a SOPS file: ${why}: check the server, and ${lacks}`,
       { retryable: true },
     );
   } finally {

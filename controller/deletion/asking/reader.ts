@@ -148,7 +148,7 @@ export class Reader {
       ...{ client, signal, download: this.#downloadFor(set, true) },
       search: (step) => services.renderer.search(set, step, signal),
       survey: (source, question) => services.renderer.survey(set, source, question, signal),
-      sharedLogins: services.sharedLogins,
+      ...services.loginsOf(set),
       clusters: (where) => clustersIn(where, where === namespace ? client : services.home.client),
     });
     const members = [...releases.values()];

@@ -49,13 +49,14 @@ export async function readSource(
 
 export function stepsFor({ services, signal }: ReleaseRun, release: Release): Omit<Fetcher, 'download'> {
   const { renderer } = services;
+  const logins = services.loginsOf(release);
   return {
     client: services.sourceReader,
-    sharedLogins: services.sharedLogins,
+    ...logins,
     search: (step) => renderer.search(release, step, signal),
     typeIn: (source) => renderer.survey(release, source, { type: release.spec.content?.path ?? '.' }, signal),
     missingIn: (source) => renderer.missingIn(release, source, signal),
     missingBases: (source, bases) => renderer.missingBases(release, { source, bases }, signal),
-    keys: () => fetchKeys(services.sourceReader, release, services.remoteSources.networks),
+    keys: () => fetchKeys(services.sourceReader, release, services.remoteSources.networks, logins.accountOf),
   };
 }

@@ -15,6 +15,9 @@ export const GRANT_NOTE = `${PREFIX}grant`;
 /** On the account: the namespaces of `--team`, which a later run keeps as long as the Cluster lists them. */
 export const TEAMS_NOTE = `${PREFIX}teams`;
 
+/** On the account: `--target-user`. */
+export const USER_NOTE = `${PREFIX}user`;
+
 const RBAC = 'rbac.authorization.k8s.io';
 const READS = ['get', 'list', 'watch'];
 /** What the controller reads and the role `view` lacks. Not Secrets: the token would then open those of all namespaces. */
@@ -33,6 +36,8 @@ export interface Access {
   /** The other namespaces whose Releases use it. */
   teams: readonly string[];
   grant: Grant;
+  /** Set if the controller logs in with an identity: it then gets the rights of `account`, which has no token. */
+  user?: string | undefined;
 }
 
 export function namespacesOf({ namespace, teams }: Pick<Access, 'namespace' | 'teams'>): string[] {
@@ -50,10 +55,13 @@ export function accountName(namespace: string, namespaceUid: string, cluster: st
 
 /** The account of the controller. It may read, to watch health, and writes only as a ServiceAccount of the namespaces. */
 export function accountObjects(access: Access): KubeObject[] {
-  const { account, grant, teams } = access;
+  const { account, grant, teams, user } = access;
   const metadata = { name: account, labels: { [ACCESS_LABEL]: account } };
   const apiVersion = `${RBAC}/v1`;
-  const subjects = [{ kind: 'ServiceAccount', name: account, namespace: ACCOUNT_NAMESPACE }];
+  const subjects = [
+    { kind: 'ServiceAccount', name: account, namespace: ACCOUNT_NAMESPACE },
+    ...(user === undefined ? [] : [{ apiGroup: RBAC, kind: 'User', name: user }]),
+  ];
   const bound = (kind: string, name: string): object => ({
     subjects,
     roleRef: { apiGroup: RBAC, kind, name },
@@ -68,7 +76,11 @@ export function accountObjects(access: Access): KubeObject[] {
       metadata: {
         ...metadata,
         namespace: ACCOUNT_NAMESPACE,
-        annotations: { [GRANT_NOTE]: grant, ...(teams.length > 0 && { [TEAMS_NOTE]: teams.join() }) },
+        annotations: {
+          [GRANT_NOTE]: grant,
+          ...(teams.length > 0 && { [TEAMS_NOTE]: teams.join() }),
+          ...(user !== undefined && { [USER_NOTE]: user }),
+        },
       },
     },
     { apiVersion, kind: 'ClusterRole', metadata, rules: reads },

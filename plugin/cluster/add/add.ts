@@ -25,6 +25,7 @@ import {
   GRANT_NOTE,
   namespacesOf,
   TEAMS_NOTE,
+  USER_NOTE,
 } from './access.ts';
 import {
   checkTeams,
@@ -36,6 +37,8 @@ import {
 } from './checks.ts';
 import { ChangedMeanwhile, type Entry, Home, notesOf, type Registered } from './home.ts';
 import { type Address, kubeconfigText, requireHttps } from './kubeconfig.ts';
+import { loginOf, trustLines } from './identity.ts';
+import { textOf } from '../../../client/lines/text.ts';
 import { Target } from './target.ts';
 
 const DEFAULT_TIMEOUT_MS = 120_000;
@@ -49,6 +52,8 @@ interface Plan {
   address: Address;
   /** Without the kubeconfig, which needs the token. */
   entry: Omit<Entry, 'text'>;
+  /** What an identity needs. */
+  trust: string[];
 }
 
 /**
@@ -120,8 +125,23 @@ async function planOf(
       'confirm that with --grant cluster-admin, or add the cluster under another NAME with --grant edit',
     );
   const grant = flags.grant ?? earlier.grant ?? (await askedGrant(call, served.join(', ')));
-  const entry = { key: `token-${randomBytes(4).toString('hex')}`, target, labels, namespaces };
-  return { home, before, there, address, entry, access: { account, namespace, teams, grant } };
+  const kubeconfig = noted.target === target ? before.cluster?.spec?.kubeconfig : undefined;
+  const login = loginOf(flags, {
+    account: home.accountAt.name,
+    there,
+    earlier: { kubeconfig, user: earlier.user },
+  });
+  const trust = login === undefined ? [] : await trustLines(session, login, before.account);
+  const entry = { login, key: `token-${randomBytes(4).toString('hex')}`, target, labels, namespaces };
+  return {
+    home,
+    before,
+    there,
+    address,
+    entry,
+    trust,
+    access: { account, namespace, teams, grant, user: login?.user },
+  };
 }
 
 async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal): Promise<number> {
@@ -131,6 +151,7 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
   const signal = AbortSignal.any([interrupted, timeout]);
   const target = new Target(there.client, access, signal);
   const token = `${access.account}-${entry.key}`;
+  call.io.stdout.write(textOf(plan.trust));
   const steps = new Steps(call);
   try {
     await home.register(before, { ...entry, text: '' }, { dryRun: true });
@@ -149,11 +170,12 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
       }),
     );
     let text = '';
-    await steps.run('Token', async (note) => {
-      note('waiting for Kubernetes to issue it');
-      text = kubeconfigText(there.config, address, await onTarget(call, () => target.issue(token)));
-      return `for ServiceAccount ${access.account} in ${ACCOUNT_NAMESPACE}`;
-    });
+    if (entry.login === undefined)
+      await steps.run('Token', async (note) => {
+        note('waiting for Kubernetes to issue it');
+        text = kubeconfigText(there.config, address, await onTarget(call, () => target.issue(token)));
+        return `for ServiceAccount ${access.account} in ${ACCOUNT_NAMESPACE}`;
+      });
     await steps.run('Cluster', async (note) => {
       const registered = await home.register(before, { ...entry, text }, { dryRun: false });
       const { status } = await home.untilConnected(registered, note, signal).catch(async (error: unknown) => {
@@ -161,7 +183,7 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
         throw error;
       });
       await home.settle(before, { ...entry, text }, address);
-      return `the controller is connected to ${address.server ?? there.server} (${status?.serverVersion ?? ''})`;
+      return `the controller is connected to ${entry.login?.kubeconfig.server ?? address.server ?? there.server} (${status?.serverVersion ?? ''})`;
     });
     if (earlier.length > 0)
       await steps.run('Old tokens', async () => {
@@ -185,7 +207,7 @@ async function goBack(
     io.stderr.write(`Cluster ${home.at.name} was created. To finish, repeat the command.\n`);
     return;
   }
-  await home.restore(registered, before.cluster, entry.key);
+  await home.restore(registered, before.cluster, entry);
   await target.revoke([token]);
   io.stderr.write(`Cluster ${home.at.name} uses its earlier kubeconfig again.\n`);
 }
@@ -218,13 +240,14 @@ async function uidOf({ client }: Session, namespace: string): Promise<string> {
 async function earlierAccess(
   { client }: Session,
   name: string,
-): Promise<{ grant: Grant | undefined; teams: string[] }> {
+): Promise<{ grant: Grant | undefined; teams: string[]; user: string | undefined }> {
   const account = await findLive(client, SERVICE_ACCOUNTS, { namespace: ACCOUNT_NAMESPACE, name }).catch(
     unless(isForbidden),
   );
   const notes = account?.metadata.annotations ?? {};
   return {
     grant: GRANTS.find((grant) => grant === notes[GRANT_NOTE]),
+    user: notes[USER_NOTE],
     teams: notes[TEAMS_NOTE]?.split(',') ?? [],
   };
 }

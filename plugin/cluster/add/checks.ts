@@ -95,7 +95,7 @@ export async function seesController(session: Session): Promise<boolean> {
 
 /** @throws CliProblem if the Cluster or the Secret cannot be used, or only with `--force` */
 export function requireUsable(
-  { at, secretAt }: Pick<Home, 'at' | 'secretAt'>,
+  { at, secretAt, accountAt }: Pick<Home, 'at' | 'secretAt' | 'accountAt'>,
   before: Registered,
   { target, isManaged, force }: { target: string; isManaged: boolean; force: boolean },
 ): void {
@@ -112,13 +112,20 @@ export function requireUsable(
         'if it is meant to go, wait until its Releases are deleted, or choose another NAME',
       ],
     });
-  if (secret !== undefined && noted === undefined)
+  if (secret !== undefined && notesOf({ cluster: undefined, secret }).target === undefined)
     throw new CliProblem(what, {
       why: [`Secret ${secretAt.name} exists, and this command has not created it`],
       hints: ['rename or delete the Secret, or choose another NAME'],
     });
-  const isOurs = cluster?.spec?.kubeconfig?.secretRef.name === secretAt.name;
-  const moves = noted === undefined ? 'its Secret is gone, so it may have led' : 'it exists and leads';
+  const { secretRef, identity } = cluster?.spec?.kubeconfig ?? {};
+  const isOurs =
+    identity === undefined
+      ? secretRef?.name === secretAt.name
+      : identity.serviceAccountName === accountAt.name;
+  const moves =
+    noted === undefined
+      ? `its ${identity === undefined ? 'Secret' : 'ServiceAccount'} is gone, so it may have led`
+      : 'it exists and leads';
   const doubts = [
     !isManaged && `no controller was found for ${at.namespace}; to install one: kubectl convoy install`,
     cluster !== undefined && !isOurs && 'it exists, and this command has not created it',

@@ -1,22 +1,26 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { PREFIX } from '../../../api/annotations.ts';
-import type { Cluster } from '../../../api/cluster.ts';
+import type { Cluster, Kubeconfig } from '../../../api/cluster.ts';
 import { API_VERSION, RESOURCES } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import { shortened } from '../../../api/ownership.ts';
 import { conditionOf } from '../../../engine/status/conditions.ts';
 import type { KubeClient } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
-import { SECRETS } from '../../../kube/resource.ts';
+import { SECRETS, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
+import { isForbidden, unless, unlessGone } from '../../../kube/transport/errors.ts';
+import { resourceOf } from '../../install/objects.ts';
+import { type Login, loginObjects } from './identity.ts';
 import { CliProblem } from '../../../client/base/problem.ts';
 import type { Note } from '../../install/steps.ts';
 import type { Address } from './kubeconfig.ts';
 
-/** Annotations of the Secret. The first is the UID of the namespace kube-system of the target, which identifies a cluster. */
+/** Annotations of the Secret, or of the ServiceAccount of an identity. The first is the UID of the namespace kube-system of the target, which identifies a cluster. */
 const NOTES = {
   target: `${PREFIX}target`,
   server: `${PREFIX}server`,
   tlsServerName: `${PREFIX}tls-server-name`,
+  run: `${PREFIX}run`,
 } as const;
 const fieldManager = 'kubectl-convoy-cluster';
 const POLL_MS = 200;
@@ -27,11 +31,14 @@ const PATIENCE_MS = 8000;
 export interface Registered {
   cluster: Cluster | undefined;
   secret: KubeObject | undefined;
+  /** The ServiceAccount of an identity. */
+  account?: KubeObject | undefined;
 }
 
 /** What an earlier run has noted. */
-export function notesOf({ secret }: Registered): Address & { target: string | undefined } {
-  const notes = secret?.metadata.annotations ?? {};
+export function notesOf({ cluster, secret, account }: Registered): Address & { target: string | undefined } {
+  const notes =
+    (cluster?.spec?.kubeconfig?.identity === undefined ? secret : account)?.metadata.annotations ?? {};
   return {
     target: notes[NOTES.target],
     server: notes[NOTES.server],
@@ -47,6 +54,8 @@ export interface Entry {
   labels: Record<string, string>;
   /** For `spec.namespaces`. */
   namespaces: string[];
+  /** Replaces the Secret. */
+  login: Login | undefined;
 }
 
 /**
@@ -57,30 +66,29 @@ export class Home {
   readonly #client: KubeClient;
   readonly at: { namespace: string; name: string };
   readonly secretAt: { namespace: string; name: string };
+  readonly accountAt: { namespace: string; name: string };
 
   constructor(client: KubeClient, namespace: string, name: string) {
     this.#client = client;
     this.at = { namespace, name };
     this.secretAt = { namespace, name: shortened(`${name}-kubeconfig`, 253) };
+    this.accountAt = { namespace, name: shortened(`${name}-login`, 253) };
   }
 
   async read(): Promise<Registered> {
-    const [cluster, secret] = await Promise.all([
+    const [cluster, secret, account] = await Promise.all([
       findLive<Cluster>(this.#client, RESOURCES.Cluster, this.at),
       findLive(this.#client, SECRETS, this.secretAt),
+      // Only an identity needs this right.
+      findLive(this.#client, SERVICE_ACCOUNTS, this.accountAt).catch(unless(isForbidden)),
     ]);
-    return { cluster, secret };
+    return { cluster, secret, account };
   }
 
   /** Adds a kubeconfig to the Secret, and makes the Cluster use it. @throws CliProblem if the Cluster has changed since `before` */
   async register(before: Registered, entry: Entry, { dryRun }: { dryRun: boolean }): Promise<Cluster> {
     const options = { fieldManager, dryRun };
-    const data = { [entry.key]: Buffer.from(entry.text).toString('base64') };
-    if (before.secret === undefined) {
-      const metadata = { ...this.secretAt, annotations: { [NOTES.target]: entry.target } };
-      await this.#client.create(SECRETS, { apiVersion: 'v1', kind: 'Secret', metadata, data }, options);
-    } else await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch: { data } }, options);
-    const kubeconfig = { secretRef: { name: this.secretAt.name, key: entry.key } };
+    const kubeconfig = await this.#store(before, entry, options);
     const { namespaces, labels } = entry;
     const spec = { kubeconfig, ...(namespaces.length > 0 && { namespaces }) };
     const cluster: Cluster = {
@@ -98,13 +106,41 @@ export class Home {
     });
   }
 
+  /** @returns `spec.kubeconfig` */
+  async #store(
+    before: Registered,
+    entry: Entry,
+    options: { fieldManager: string; dryRun: boolean },
+  ): Promise<Kubeconfig> {
+    const annotations = { [NOTES.target]: entry.target };
+    if (entry.login !== undefined) {
+      for (const object of loginObjects(this.accountAt, { ...annotations, [NOTES.run]: entry.key }))
+        await this.#client.apply(resourceOf(object), object, { ...options, force: true });
+      return entry.login.kubeconfig;
+    }
+    const data = { [entry.key]: Buffer.from(entry.text).toString('base64') };
+    if (before.secret === undefined)
+      await this.#client.create(
+        SECRETS,
+        { apiVersion: 'v1', kind: 'Secret', metadata: { ...this.secretAt, annotations }, data },
+        options,
+      );
+    else await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch: { data } }, options);
+    return { secretRef: { name: this.secretAt.name, key: entry.key } };
+  }
+
   /** Makes the Cluster use the kubeconfig that it had before, and removes the new one. */
-  async restore(registered: Cluster, before: Cluster, key: string): Promise<void> {
+  async restore(
+    registered: Cluster,
+    before: Cluster,
+    { key, login }: Pick<Entry, 'key' | 'login'>,
+  ): Promise<void> {
     await this.#point(
       registered,
       { kubeconfig: before.spec?.kubeconfig, namespaces: before.spec?.namespaces },
       false,
     );
+    if (login !== undefined) return;
     const patch = { data: { [key]: null } };
     await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch }, { fieldManager });
   }
@@ -120,7 +156,7 @@ export class Home {
         if (ready.status === 'True') return cluster;
         failingSince ??= performance.now();
         if (ready.reason === 'KubeconfigRefused' || performance.now() - failingSince > PATIENCE_MS)
-          throw this.#notConnected(ready.message);
+          throw this.#notConnected(ready.message, cluster);
         note(ready.message);
       } else note('waiting for the controller');
       await sleep(POLL_MS);
@@ -128,7 +164,7 @@ export class Home {
   }
 
   /** Sets the labels, notes what has worked, and removes the earlier kubeconfigs. */
-  async settle(before: Registered, { target, labels }: Entry, address: Address): Promise<void> {
+  async settle(before: Registered, { target, labels, login }: Entry, address: Address): Promise<void> {
     const annotations = {
       [NOTES.target]: target,
       [NOTES.server]: address.server ?? null,
@@ -136,7 +172,9 @@ export class Home {
     };
     const data = Object.fromEntries(Object.keys(before.secret?.['data'] ?? {}).map((key) => [key, null]));
     const patch = { metadata: { annotations }, data };
-    await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch }, { fieldManager });
+    if (login === undefined)
+      await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch }, { fieldManager });
+    else if (before.secret !== undefined) await this.#client.delete(SECRETS, this.secretAt).catch(unlessGone);
     const labelled = { type: 'merge', patch: { metadata: { labels } } } as const;
     await this.#client.patch(RESOURCES.Cluster, this.at, labelled, { fieldManager });
   }
@@ -164,14 +202,16 @@ export class Home {
     );
   }
 
-  #notConnected(message: string): CliProblem {
+  #notConnected(message: string, { spec }: Cluster): CliProblem {
     return new CliProblem(
       `the controller cannot connect to Cluster ${this.at.name} in ${this.at.namespace}`,
       {
         why: [message],
         hints: [
           'if it reaches the API server at another address than you do: add --server https://HOST:PORT',
-          'if the certificate has another name than this address: add --tls-server-name NAME',
+          spec?.kubeconfig?.identity === undefined
+            ? 'if the certificate has another name than this address: add --tls-server-name NAME'
+            : 'if the login above is not trusted yet: set that up, and repeat the command',
         ],
       },
     );

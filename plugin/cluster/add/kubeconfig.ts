@@ -54,8 +54,12 @@ export function kubeconfigText(context: Context, address: Address, issued: Issue
 function authoritiesOf(context: Context, address: Address, issued: Issued): string[] {
   // Another address may lead past a load balancer, to the certificate that the cluster has issued itself.
   const own = isUnverified(context) || address.server !== undefined ? issued.caPem : '';
-  // The file of a certificate authority may also contain its key.
-  return [...new Set(`${context.caPem ?? ''}\n${own}`.match(CERTIFICATE))];
+  return certificatesIn(`${context.caPem ?? ''}\n${own}`);
+}
+
+/** The file of a certificate authority may also contain its key. */
+export function certificatesIn(pem: string): string[] {
+  return [...new Set(pem.match(CERTIFICATE))];
 }
 
 function isUnverified({ server, insecure }: Context): boolean {

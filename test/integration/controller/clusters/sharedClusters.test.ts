@@ -122,7 +122,11 @@ test('A set that prunes keeps its Release while the Cluster does not list it', a
   const sets = releasesPath(shop.namespace).replace(/releases$/, 'releasesets');
   const clusterRef = { name: '<< cluster.name >>', namespace: '<< cluster.namespace >>' };
   await api.must('POST', sets, {
-    ...{ apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'all' } },
+    ...{
+      apiVersion: API_VERSION,
+      kind: 'ReleaseSet',
+      metadata: { name: 'all', annotations: { 'convoy.kumodo.io/allow-empty': 'true' } },
+    },
     spec: {
       generators: [{ as: 'cluster', clusters: { namespace: releases.namespace } }],
       template: { metadata: { name: NAME }, spec: { source: { inline: configMapYaml('web') }, clusterRef } },
