@@ -67,7 +67,9 @@ function isForeign(value: unknown): value is KubeObject {
   const { name, namespace = '', labels } = value['metadata'];
   const isPart = isMap(labels) && ['flux', 'argocd'].includes(labels['app.kubernetes.io/part-of'] as string);
   return (
-    (MAY_BE_FOREIGN.test(value['apiVersion']) || ['ConfigMap', 'Secret'].includes(value['kind']) || isPart) &&
+    (MAY_BE_FOREIGN.test(value['apiVersion']) ||
+      ['ConfigMap', 'Secret', 'ServiceAccount'].includes(value['kind']) ||
+      isPart) &&
     typeof name === 'string' &&
     typeof namespace === 'string'
   );

@@ -9,6 +9,7 @@ export interface Layout {
   apiServerPort: number;
   /** See ControlPlaneOptions. */
   podsOf?: string;
+  issuer?: string | undefined;
 }
 
 /** Users of the control plane programs. The audit policy excludes their reads. */
@@ -55,7 +56,7 @@ export function etcd({ dir, binDir, etcdPort }: Layout): Command {
   });
 }
 
-export function apiServer({ dir, binDir, etcdPort, apiServerPort, podsOf }: Layout): Command {
+export function apiServer({ dir, binDir, etcdPort, apiServerPort, podsOf, issuer }: Layout): Command {
   const { ca, pki, serving, serviceAccount, tokens, auditLog, egressConfig } = files(dir);
   return command('kube-apiserver', binDir, {
     'etcd-servers': `http://127.0.0.1:${etcdPort}`,
@@ -69,7 +70,7 @@ export function apiServer({ dir, binDir, etcdPort, apiServerPort, podsOf }: Layo
     'tls-private-key-file': serving.key,
     'service-account-key-file': serviceAccount.public,
     'service-account-signing-key-file': serviceAccount.private,
-    'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
+    'service-account-issuer': issuer ?? 'https://kubernetes.default.svc.cluster.local',
     'service-cluster-ip-range': '10.96.0.0/16',
     'authorization-mode': 'RBAC',
     'endpoint-reconciler-type': 'none',

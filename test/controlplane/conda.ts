@@ -118,6 +118,13 @@ export async function judgingProgram(name: keyof typeof JUDGES): Promise<string>
   return join(folder, name.replace(/\d$/, ''));
 }
 
+/** The folder with `moto_server`, and a `python` that has botocore. @throws Error if they cannot be installed */
+export async function motoPrograms(): Promise<string> {
+  const folder = await condaPrograms(console.error, process.env, { 'moto=5.1.22': [], 'flask-cors': [] });
+  if (folder === undefined) throw new Error('moto comes from conda-forge: install micromamba');
+  return folder;
+}
+
 /** Returns the folder with the programs from conda-forge, or says why there is none. */
 async function condaPrograms(
   say: Say,

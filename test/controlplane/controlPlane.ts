@@ -41,6 +41,10 @@ export interface ControlPlaneOptions {
   kwok?: boolean;
   /** Namespace whose pods are not simulated, but run by a Kubelet (test/kubelet). */
   podsOf?: string;
+  /** Of the tokens of ServiceAccounts. */
+  issuer?: string;
+  /** Further flags of the API server, for its port. */
+  moreFlags?: (port: number) => Promise<string[]>;
   /** The programs to run; default: the pinned ones, which Go builds. */
   binaries?: Binaries;
   /** Receives progress messages while the programs are built. */
@@ -76,7 +80,8 @@ export async function prepareControlPlane(options: ControlPlaneOptions = {}): Pr
     binDir,
     etcdPort,
     apiServerPort,
-    apiServerFlags,
+    apiServerFlags: [...apiServerFlags, ...((await options.moreFlags?.(apiServerPort)) ?? [])],
+    issuer: options.issuer,
     ...(podsOf === undefined ? {} : { podsOf }),
   };
   return new ControlPlane(layout, watchdog, await preparePki(dir), withKwok ? simulation : 'none');

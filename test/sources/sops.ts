@@ -4,8 +4,12 @@ import { armor, Encrypter, generateIdentity, identityToRecipient } from 'age-enc
 /** An age key for this test run. */
 export const AGE_KEY = await generateIdentity();
 
-/** A JSON file as `sops encrypt --encrypted-regex '^FIELD$'` writes it for AGE_KEY. All values must be texts. */
-export async function encrypted(document: object, field: string): Promise<string> {
+/** A JSON file as `sops encrypt --encrypted-regex '^FIELD$'` writes it for AGE_KEY, or for other recipients of its data key. All values must be texts. */
+export async function encrypted(
+  document: object,
+  field: string,
+  recipients?: (key: Buffer) => object,
+): Promise<string> {
   const key = randomBytes(32);
   const seal = (text: string, context: string): string => {
     const iv = randomBytes(32);
@@ -30,7 +34,7 @@ export async function encrypted(document: object, field: string): Promise<string
   encrypter.addRecipient(recipient);
   const lastmodified = '2026-01-01T00:00:00Z';
   const sops = {
-    age: [{ recipient, enc: armor.encode(await encrypter.encrypt(key)) }],
+    ...(recipients?.(key) ?? { age: [{ recipient, enc: armor.encode(await encrypter.encrypt(key)) }] }),
     lastmodified,
     mac: seal(hash.digest('hex').toUpperCase(), lastmodified),
     encrypted_regex: `^${field}$`,

@@ -49,6 +49,24 @@ const SKIP_CANARY = 'skipCanary needs the verb Expedite, or expedite: true';
 
 export const REFUSED: readonly RefusedCase[] = [
   {
+    name: 'a kubeconfig without a Secret or server',
+    object: convoyObject('Cluster', { kubeconfig: {} }),
+    path: 'spec.kubeconfig',
+    message: 'set exactly one of secretRef and server',
+  },
+  {
+    name: 'a server without an identity',
+    object: convoyObject('Cluster', { kubeconfig: { server: 'https://prod.example' } }),
+    path: 'spec.kubeconfig',
+    message: 'server needs identity, and identity and certificateAuthorityData need server',
+  },
+  {
+    name: 'SOPS without keys',
+    object: release({ content: { decryption: { sops: {} } } }),
+    path: 'spec.content.decryption.sops',
+    message: 'set secretRef, identity, or both',
+  },
+  {
     name: 'a shared Cluster without a kubeconfig',
     object: convoyObject('Cluster', { namespaces: ['shop'] }),
     path: 'spec',

@@ -1,15 +1,14 @@
 // The real sops encrypts for OpenPGP and for a real Vault. The values and the token are the planted secret, which no output may have.
-import { execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { readEnvelope } from '../../../../source/sops/envelope.ts';
 import { unwrapWithSecret } from '../../../../source/sops/unwrap.ts';
 import { judgingProgram } from '../../../controlplane/conda.ts';
-import { freePorts } from '../../../controlplane/ports.ts';
-import { endAll, tied } from '../../../controlplane/processes.ts';
+import { startVault } from '../../../sources/vault.ts';
 import { FileServer } from '../../../sources/fileServer.ts';
 import { pgpKey } from '../../../sources/signing.ts';
 import { testFolder } from '../../../sources/standIn.ts';
@@ -52,30 +51,6 @@ async function expectDecrypted(...names: string[]): Promise<void> {
     expect((await releases.find(`secrets/${name}`))?.['data']).toEqual({ password: btoa(CANARY) });
 }
 
-async function startVault(): Promise<string> {
-  const address = `127.0.0.1:${(await freePorts(1)).join()}`;
-  const args = [
-    'server',
-    '-dev',
-    '-dev-no-store-token',
-    `-dev-root-token-id=${CANARY}`,
-    `-dev-listen-address=${address}`,
-  ];
-  const { pid } = spawn(...tied(await judgingProgram('vault'), args), { stdio: 'ignore' });
-  onTestFinished(() => endAll(pid === undefined ? [] : [pid]));
-  const post = async (path: string, body: string) =>
-    (
-      await fetch(`http://${address}/v1/${path}`, {
-        method: 'POST',
-        headers: { 'x-vault-token': CANARY },
-        body,
-      })
-    ).ok;
-  await expect.poll(() => post('sys/mounts/transit', '{"type": "transit"}')).toBe(true);
-  expect(await post('transit/keys/shop', '{}')).toBe(true);
-  return `http://${address}`;
-}
-
 test('Manifests and the values of a chart are decrypted with OpenPGP, also by the plugin', async () => {
   const folder = await testFolder();
   const [key, other] = [await pgpKey(folder), await pgpKey(folder)];
@@ -116,7 +91,7 @@ test('Manifests and the values of a chart are decrypted with OpenPGP, also by th
 });
 
 test('Files are decrypted with Vault, and with two groups of keys', async () => {
-  const [address, key] = [await startVault(), await pgpKey(await testFolder())];
+  const [{ address }, key] = [await startVault(), await pgpKey(await testFolder())];
   const [vault, env] = [
     { hc_vault: [`${address}/v1/transit/keys/shop`] },
     { VAULT_TOKEN: CANARY, GNUPGHOME: key.home },
