@@ -295,10 +295,11 @@ describe('A Cluster', () => {
     await expect
       .poll(() => Math.min(since(/api\.ecr/).length, since(/iamcredentials/).length), { timeout: 60_000 })
       .toBeGreaterThan(0);
+    // A new connection would list again.
     expect(since(/\/blobs\/|^PATCH /)).toEqual([]);
     expect(
       since(/gke\.goog/)
-        .filter(({ url }) => !url.searchParams.has('watch'))
+        .filter(({ url }) => !url.searchParams.has('watch') && url.pathname !== '/version')
         .map(({ url }) => url.href),
     ).toEqual([]);
     await Promise.all([shop.is('Applied'), puller.is('Applied')]);
