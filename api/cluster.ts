@@ -97,6 +97,7 @@ const status = object('Observed state of the cluster; written only by the contro
   ...commonStatus,
   ...leaseStatus,
   serverVersion: optional(string('Version of the cluster’s API server.', 128)),
+  user: optional(string('With an identity: the user that the cluster knows the controller as.', 1024)),
   releases: optional(integer('Number of Releases on this cluster.')),
   secret: optional(objectName('The Secret that has Convoy’s finalizer because this Cluster uses it.')),
   lastContact: optional(time('Time of the last response from the API server.')),

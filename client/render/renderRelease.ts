@@ -212,6 +212,6 @@ async function explained<T>({ metadata, status }: Release, reading: Promise<T>):
 function ifUnread(error: SourceError, sharedLogin: string | undefined): string {
   const isOfLogin = sharedLogin !== undefined || error instanceof LoginNeeded;
   return isOfLogin
-    ? 'a sync may have a shared login, but commands have only yours: log in with git or helm, or name a checkout with -f'
+    ? 'a sync may have a shared login or an identity, but commands have only your login: log in with git or helm, or name a checkout with -f'
     : 'a sync would fail with SourceFailed and leave everything as it is';
 }

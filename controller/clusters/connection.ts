@@ -7,6 +7,7 @@ import {
   refusedKubeconfig,
 } from '../../apply/cluster/kubeconfig.ts';
 import type { TargetCluster } from '../../apply/cluster/cluster.ts';
+import { textAt } from '../../engine/objects/pointer.ts';
 import { KubeClient } from '../../kube/client.ts';
 import { connect } from '../../kube/config/config.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
@@ -17,7 +18,7 @@ import type { ConnectionConfig } from '../../kube/transport/connection.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
 import { type AllowedNetworks, RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
 import { AnswerShare } from '../../kube/transport/answerShare.ts';
-import { ApiError, ConnectionError, UNTRUSTED } from '../../kube/transport/errors.ts';
+import { ApiError, ConnectionError, isForbidden, unless, UNTRUSTED } from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
@@ -226,6 +227,8 @@ export interface Connected {
   reason: 'Connected';
   serverVersion: string;
   latencyMilliseconds: number;
+  /** Set for an identity, whose user depends on the settings of the target. */
+  user?: string | undefined;
 }
 
 /** Why the cluster is not connected, as reason and message of the condition Ready. */
@@ -255,6 +258,7 @@ async function probe(
       reason: 'Connected',
       serverVersion: serverVersionOf(body),
       latencyMilliseconds: Math.round(performance.now() - startedAt),
+      user: access !== undefined && 'config' in access ? await userOf(transport, signal) : undefined,
     };
   } catch (error) {
     signal.throwIfAborted();
@@ -265,6 +269,15 @@ async function probe(
       message: found.reason === 'AccessDenied' ? await access.whyRejected() : access.hide(found.message),
     };
   }
+}
+
+async function userOf(transport: Transport, signal: AbortSignal): Promise<string | undefined> {
+  const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' };
+  const path = `/apis/${review.apiVersion}/selfsubjectreviews`;
+  const answer = await transport
+    .request({ method: 'POST', path, body: review, timeoutMs: TIMEOUT_MS, signal })
+    .catch(unless(isForbidden));
+  return textAt(answer?.body, '/status/userInfo/username')?.slice(0, 1024);
 }
 
 function notConnected(

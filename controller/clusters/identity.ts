@@ -1,6 +1,5 @@
 // How the controller logs in to a Cluster without a stored token (docs/reference/identity.md, "Clusters").
 import type { Cluster } from '../../api/cluster.ts';
-import type { KubeObject } from '../../api/object.ts';
 import { problemOfServer } from '../../engine/identity/hosts.ts';
 import { claimsFor, trustText } from '../../engine/identity/trust.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
@@ -24,11 +23,11 @@ export async function accessByIdentity(
     return { reason: 'KubeconfigRefused', message: `spec.kubeconfig.${problem ?? 'identity is missing'}` };
   const { provider, serviceAccountName: name } = identity;
   const { client } = services.home;
-  const live = await client.get<KubeObject>(SERVICE_ACCOUNTS, { namespace, name }).catch(unlessGone);
+  const live = await client.get(SERVICE_ACCOUNTS, { namespace, name }).catch(unlessGone);
   if (live === undefined)
     return {
       reason: 'AccessDenied',
-      message: `the ServiceAccount ${name} does not exist in namespace ${namespace} – create it, as \`kubectl convoy cluster add --identity\` does`,
+      message: `the ServiceAccount ${name} does not exist in namespace ${namespace} – create it: kubectl -n ${namespace} create serviceaccount ${name}`,
     };
   try {
     const acting = { name, client: client.as({ user: `system:serviceaccount:${namespace}:${name}` }) };

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../api/cluster.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
 import { problemOfRegistry, problemOfServer } from '../identity/hosts.ts';
 import { type Review, reviewSchema } from './review.ts';
 
@@ -21,6 +22,18 @@ export function identityProblems({ source, content = {} }: ReleaseSpec): string[
   return identity?.provider === 'Kubernetes' && secretRef === undefined
     ? [...problems, `spec.content.decryption.sops: ${VAULT_NEEDS}`]
     : problems;
+}
+
+/** Addresses with expressions are checked when the set is expanded. */
+export function imageIdentityProblems({ generators }: ReleaseSet['spec']): string[] {
+  return generators.flatMap(({ image }, at) => {
+    if (image?.identity === undefined || image.repository.includes('<<')) return [];
+    const problem = problemOfRegistry(image.identity.provider, {
+      ...image,
+      url: `oci://${image.repository}`,
+    });
+    return problem === undefined ? [] : `spec.generators[${at}].image.identity: ${problem}`;
+  });
 }
 
 export const VAULT_NEEDS =

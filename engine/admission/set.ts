@@ -5,6 +5,7 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { fleetSpecOf } from '../sets/situation.ts';
 import { compileSet } from '../sets/expand.ts';
 import { ExpansionError } from '../sets/errors.ts';
+import { imageIdentityProblems } from './identity.ts';
 import { reviewFleet } from './fleet.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { isMap, omit } from '../objects/value.ts';
@@ -24,6 +25,8 @@ export async function reviewSet(object: KubeObject): Promise<Review> {
   const review = await reviewSchema(object);
   if (review.problems.length > 0) return review;
   const set = object as ReleaseSet;
+  const ofIdentities = imageIdentityProblems(set.spec);
+  if (ofIdentities.length > 0) return { problems: ofIdentities, warnings: [] };
   try {
     compileSet(set.spec);
   } catch (error) {

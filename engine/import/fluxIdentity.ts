@@ -42,6 +42,12 @@ export function withIdentity(
       'serviceAccountName',
       `it is in ${there}: create it in ${here}, and let ${provider} trust that one too (${GUIDE})`,
     );
+  if (address.secretRef !== undefined)
+    spec.report(
+      'edit',
+      'provider',
+      `beside an identity, the Secret ${address.secretRef.name} may only have certificates: remove the login from it, or the identity`,
+    );
   const identity = { provider, ...(serviceAccountName !== undefined && { serviceAccountName }) };
   return source?.oci === undefined
     ? source?.chart && { chart: { ...source.chart, identity } }

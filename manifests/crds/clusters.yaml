@@ -216,6 +216,10 @@ spec:
                   type: string
                   description: Version of the cluster’s API server.
                   maxLength: 128
+                user:
+                  type: string
+                  description: "With an identity: the user that the cluster knows the controller as."
+                  maxLength: 1024
                 releases:
                   type: integer
                   description: Number of Releases on this cluster.

@@ -38,7 +38,7 @@ export async function acrLogin(account: LoginAccount, host: string): Promise<Iss
   const tenant = account.annotations[AZURE_TENANT] ?? '';
   const reply = await ask(account, {
     ...{ service: `the registry ${host}`, url: `https://${host}/oauth2/exchange`, claims: assertion },
-    needs: 'its client needs the role AcrPull',
+    needs: 'its client needs the role AcrPull, or with ABAC Container Registry Repository Reader',
     body: new URLSearchParams({ grant_type: 'access_token', service: host, tenant, access_token: value }),
   });
   return { value: { identityToken: reply.text('/refresh_token') }, lifeMs };

@@ -3,7 +3,7 @@ import { type Claims, trustText } from '../../engine/identity/trust.ts';
 import { valueAt } from '../../engine/objects/pointer.ts';
 import { WebAgent } from '../../runtime/web/agent.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
-import { exchange } from '../../runtime/web/exchange.ts';
+import { type Answer, exchange } from '../../runtime/web/exchange.ts';
 import type { LoginAccount } from './account.ts';
 import { LoginError } from './login.ts';
 
@@ -43,19 +43,22 @@ export async function ask(account: LoginAccount, question: Question): Promise<Re
     new LoginError(`${account.label} cannot log in to ${service}: ${why}: Convoy retries automatically`, {
       isOutage: true,
     });
-  const answer = await exchange(agent, {
-    method: 'POST',
-    url: new URL(url),
-    headers,
-    body: Buffer.from(body.toString()),
-    signal,
-    maxBytes: MAX_ANSWER,
-  })
-    .catch((error: unknown) => {
-      if (error instanceof NoResponse) throw down(error.message);
-      throw signal.aborted ? down('no answer within the time limit') : error;
-    })
-    .finally(() => agent.destroy());
+  let answer: Answer;
+  try {
+    answer = await exchange(agent, {
+      method: 'POST',
+      url: new URL(url),
+      headers,
+      body: Buffer.from(body.toString()),
+      signal,
+      maxBytes: MAX_ANSWER,
+    });
+  } catch (error) {
+    if (error instanceof NoResponse) throw down(error.message);
+    throw signal.aborted ? down('no answer within the time limit') : error;
+  } finally {
+    await agent.destroy();
+  }
   const text = answer.body.toString();
   const json = jsonObjectIn(text);
   const find = (field: string): unknown =>

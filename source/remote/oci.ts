@@ -48,7 +48,11 @@ export function ociRemote(
     fetch: async (options) => {
       const readAs = async (given?: RegistryCredentials): Promise<RemoteContent> => {
         const registry = registryOf(source, secret?.name ?? '', { ...access, given }, options);
-        return await read(registry, source, options, trust).finally(() => registry.close());
+        try {
+          return await read(registry, source, options, trust);
+        } finally {
+          await registry.close();
+        }
       };
       try {
         return await (identity === undefined ? readAs() : identity.login.use(readAs, isRejection));
@@ -61,7 +65,10 @@ export function ociRemote(
         const remedy = error.cause instanceof NoResponse ? tlsRemedy(error.cause.message) : ofIdentity;
         const message =
           remedy === undefined ? error.message : error.message.replace(/ – .*$/, ` – ${remedy}`);
-        if (error.message.endsWith(NO_LOGIN) && (access.config ?? access.password) === undefined)
+        if (
+          (error.status === 401 || error.message.endsWith(NO_LOGIN)) &&
+          (access.config ?? access.password ?? identity) === undefined
+        )
           throw new LoginNeeded(`${message}, or a shared login of an administrator`, { cause: error });
         throw new SourceError(message, { cause: error, retryAfterMs: error.retryAfterMs });
       }

@@ -1,6 +1,6 @@
 // Imitations of the login servers, registries, key services and clusters of three clouds. Each verifies the token of a ServiceAccount.
 // Refusals quote what they were sent, as no message of Convoy may.
-import { createPublicKey, type JsonWebKey, randomBytes, verify } from 'node:crypto';
+import { createPublicKey, randomBytes, verify, type webcrypto } from 'node:crypto';
 import { text } from 'node:stream/consumers';
 import { type Call, forward, forwarded, type Host, Internet, refusal } from './internet.ts';
 
@@ -43,7 +43,7 @@ export class Clouds {
   /** What each token that is still valid is for. */
   readonly issued = new Map<string, string>();
   /** The real programs behind the imitations. */
-  behind = { keys: [] as JsonWebKey[], registry: '', moto: '', cluster: { url: '', caPem: '' } };
+  behind = { keys: [] as webcrypto.JsonWebKey[], registry: '', moto: '', cluster: { url: '', caPem: '' } };
   /** Where the registries send their clients for a token, if not to themselves. */
   realm: string | undefined;
   lifeSeconds = 3600;
@@ -145,9 +145,9 @@ export class Clouds {
     };
   };
 
-  readonly #ecr: Host = async (call) => {
+  readonly #ecr: Host = (call) => {
     const { authorization } = call.headers;
-    if (this.#allows(call, 'ecr', 'AWS')) return await forward(call, this.behind.registry);
+    if (this.#allows(call, 'ecr', 'AWS')) return forward(call, this.behind.registry);
     return authorization === undefined
       ? refusal(call, 401, {}, 'Basic realm="ecr"')
       : refusal(call, 403, { errors: [{ code: 'DENIED', message: `expired: ${authorization}` }] });
@@ -191,7 +191,7 @@ export class Clouds {
   };
 
   /** Artifact Registry and ACR. */
-  readonly #registry: Host = async (call) => {
+  readonly #registry: Host = (call) => {
     const { url, fields } = call;
     if (
       url.pathname === '/oauth2/exchange' &&
@@ -204,7 +204,7 @@ export class Clouds {
         this.#allows(call, 'cloud-platform', 'oauth2accesstoken'))
     )
       return { access_token: this.#issue('pull') };
-    if (this.#allows(call, 'pull')) return await forward(call, this.behind.registry);
+    if (this.#allows(call, 'pull')) return forward(call, this.behind.registry);
     return refusal(call, 401, {}, `Bearer realm="${this.realm ?? url.origin}/token",service="${url.host}"`);
   };
 

@@ -36,8 +36,8 @@ export interface Access {
   /** The other namespaces whose Releases use it. */
   teams: readonly string[];
   grant: Grant;
-  /** Set if the controller logs in with an identity: it then gets the rights of `account`, which has no token. */
-  user?: string | undefined;
+  /** Those that an identity logs in as. They get the rights of `account`. The first is noted for the next run. */
+  users: readonly string[];
 }
 
 export function namespacesOf({ namespace, teams }: Pick<Access, 'namespace' | 'teams'>): string[] {
@@ -55,12 +55,13 @@ export function accountName(namespace: string, namespaceUid: string, cluster: st
 
 /** The account of the controller. It may read, to watch health, and writes only as a ServiceAccount of the namespaces. */
 export function accountObjects(access: Access): KubeObject[] {
-  const { account, grant, teams, user } = access;
+  const { account, grant, teams, users } = access;
+  const [user] = users;
   const metadata = { name: account, labels: { [ACCESS_LABEL]: account } };
   const apiVersion = `${RBAC}/v1`;
   const subjects = [
     { kind: 'ServiceAccount', name: account, namespace: ACCOUNT_NAMESPACE },
-    ...(user === undefined ? [] : [{ apiGroup: RBAC, kind: 'User', name: user }]),
+    ...users.map((name) => ({ apiGroup: RBAC, kind: 'User', name })),
   ];
   const bound = (kind: string, name: string): object => ({
     subjects,

@@ -17,6 +17,7 @@ import {
   withConnection,
   withSession,
 } from '../../../client/session/session.ts';
+import { NEVER } from '../../../runtime/time/clock.ts';
 import { span } from '../../../client/text/span.ts';
 import {
   type Access,
@@ -54,6 +55,7 @@ interface Plan {
   entry: Omit<Entry, 'text'>;
   /** What an identity needs. */
   trust: string[];
+  earlierUser: string | undefined;
 }
 
 /**
@@ -129,9 +131,11 @@ async function planOf(
   const login = loginOf(flags, {
     account: home.accountAt.name,
     there,
+    server: address.server,
     earlier: { kubeconfig, user: earlier.user },
   });
   const trust = login === undefined ? [] : await trustLines(session, login, before.account);
+  // The earlier user keeps its rights until the controller has connected in the new way.
   const entry = { login, key: `token-${randomBytes(4).toString('hex')}`, target, labels, namespaces };
   return {
     home,
@@ -140,7 +144,14 @@ async function planOf(
     address,
     entry,
     trust,
-    access: { account, namespace, teams, grant, user: login?.user },
+    earlierUser: earlier.user,
+    access: {
+      account,
+      namespace,
+      teams,
+      grant,
+      users: [...new Set([earlier.user ?? [], login?.user ?? []].flat())],
+    },
   };
 }
 
@@ -178,10 +189,13 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
       });
     await steps.run('Cluster', async (note) => {
       const registered = await home.register(before, { ...entry, text }, { dryRun: false });
-      const { status } = await home.untilConnected(registered, note, signal).catch(async (error: unknown) => {
-        if (!(error instanceof ChangedMeanwhile)) await goBack(call, plan, { registered, target, token });
-        throw error;
-      });
+      const { status } = await home
+        .untilConnected(registered, { note, signal, user: entry.login?.user })
+        .catch(async (error: unknown) => {
+          if (!(error instanceof ChangedMeanwhile)) await goBack(call, plan, { registered, target, token });
+          throw error;
+        });
+      await onTarget(call, () => keepOnly(plan, entry.login?.user));
       await home.settle(before, { ...entry, text }, address);
       return `the controller is connected to ${entry.login?.kubeconfig.server ?? address.server ?? there.server} (${status?.serverVersion ?? ''})`;
     });
@@ -200,16 +214,24 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
 /** A Cluster that existed gets its kubeconfig back. A new one stays, because its status shows when the target answers. */
 async function goBack(
   { io }: Invocation,
-  { home, before, entry }: Plan,
+  plan: Plan,
   { registered, target, token }: { registered: Cluster; target: Target; token: string },
 ): Promise<void> {
+  const { home, before, entry, earlierUser } = plan;
   if (before.cluster === undefined) {
     io.stderr.write(`Cluster ${home.at.name} was created. To finish, repeat the command.\n`);
     return;
   }
   await home.restore(registered, before.cluster, entry);
   await target.revoke([token]);
+  await keepOnly(plan, earlierUser);
   io.stderr.write(`Cluster ${home.at.name} uses its earlier kubeconfig again.\n`);
+}
+
+/** Takes the rights from the other users of this run. It also cleans up after an interrupt. */
+async function keepOnly({ there, access }: Plan, user: string | undefined): Promise<void> {
+  if (access.users.every((one) => one === user)) return;
+  await new Target(there.client, { ...access, users: [user ?? []].flat() }, NEVER).grant({ dryRun: false });
 }
 
 /** Two clusters are involved, so an error has to say which one it is about. */

@@ -114,7 +114,11 @@ export class Home {
   ): Promise<Kubeconfig> {
     const annotations = { [NOTES.target]: entry.target };
     if (entry.login !== undefined) {
-      for (const object of loginObjects(this.accountAt, { ...annotations, [NOTES.run]: entry.key }))
+      for (const object of loginObjects(this.accountAt, {
+        ...annotations,
+        [NOTES.run]: entry.key,
+        ...(entry.login.isOwnAddress && { [NOTES.server]: entry.login.kubeconfig.server }),
+      }))
         await this.#client.apply(resourceOf(object), object, { ...options, force: true });
       return entry.login.kubeconfig;
     }
@@ -146,14 +150,17 @@ export class Home {
   }
 
   /** Waits until the controller has connected with this generation. @throws CliProblem if it cannot */
-  async untilConnected(registered: Cluster, note: Note, signal: AbortSignal): Promise<Cluster> {
+  async untilConnected(
+    registered: Cluster,
+    { note, signal, user }: { note: Note; signal: AbortSignal; user: string | undefined },
+  ): Promise<Cluster> {
     let failingSince: number | undefined;
     for (;;) {
       signal.throwIfAborted();
       const cluster = await this.#unchanged(registered);
       const ready = conditionOf(cluster.status?.conditions, 'Ready');
       if (ready !== undefined && ready.observedGeneration === cluster.metadata.generation) {
-        if (ready.status === 'True') return cluster;
+        if (ready.status === 'True') return requireUser(cluster, user);
         failingSince ??= performance.now();
         if (ready.reason === 'KubeconfigRefused' || performance.now() - failingSince > PATIENCE_MS)
           throw this.#notConnected(ready.message, cluster);
@@ -220,3 +227,12 @@ export class Home {
 
 /** The Cluster is no longer as this command has left it. */
 export class ChangedMeanwhile extends CliProblem {}
+
+/** Any user that the target knows can connect, but only this one has the rights. @throws CliProblem */
+function requireUser(cluster: Cluster, wanted: string | undefined): Cluster {
+  const { user = wanted } = cluster.status ?? {};
+  if (wanted === undefined || user === wanted) return cluster;
+  throw new CliProblem(`the target knows this login as ${user ?? ''}, not as ${wanted}`, {
+    hints: ['if that is right, repeat the command with it as --target-user'],
+  });
+}

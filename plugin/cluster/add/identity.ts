@@ -16,12 +16,16 @@ export interface Login {
   kubeconfig: Kubeconfig & Required<Pick<Kubeconfig, 'server' | 'identity'>>;
   /** As whom the target knows it. */
   user: string;
+  /** Its server is not that of the context. */
+  isOwnAddress: boolean;
 }
 
 interface Given {
   /** Name of the ServiceAccount. */
   account: string;
   there: Session;
+  /** Of `--server`, now or earlier. */
+  server: string | undefined;
   /** Of an earlier run for the same target. */
   earlier: { kubeconfig: Kubeconfig | undefined; user: string | undefined };
 }
@@ -32,7 +36,7 @@ const FLAG_OF: readonly [field: string, flag: string][] = [
 ];
 
 /** @returns undefined if the Cluster gets a token @throws CliProblem */
-export function loginOf(flags: Flags, { account, there, earlier }: Given): Login | undefined {
+export function loginOf(flags: Flags, { account, there, server, earlier }: Given): Login | undefined {
   const provider = flags.identity ?? earlier.kubeconfig?.identity?.provider ?? 'none';
   if (provider === 'none') {
     if ((flags.targetUser ?? flags.eksCluster) === undefined) return undefined;
@@ -52,7 +56,7 @@ export function loginOf(flags: Flags, { account, there, earlier }: Given): Login
     );
   const authorities = provider === 'Google' ? [] : certificatesIn(there.config.caPem ?? '');
   const kubeconfig = {
-    server: flags.server ?? same?.kubeconfig?.server ?? there.server,
+    server: server ?? same?.kubeconfig?.server ?? there.server,
     ...(authorities.length > 0 && {
       certificateAuthorityData: Buffer.from(`${authorities.join('\n')}\n`).toString('base64'),
     }),
@@ -63,7 +67,7 @@ export function loginOf(flags: Flags, { account, there, earlier }: Given): Login
     },
   };
   const problem = problemOfServer(kubeconfig);
-  if (problem === undefined) return { kubeconfig, user };
+  if (problem === undefined) return { kubeconfig, user, isOwnAddress: server !== undefined };
   const [field = '', flag = field] = FLAG_OF.find(([name]) => problem.startsWith(`${name}:`)) ?? [];
   throw usageProblem(`--identity ${provider} cannot be used`, flag + problem.slice(field.length));
 }

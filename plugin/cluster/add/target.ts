@@ -74,7 +74,7 @@ export class Target {
   async untilAllowed(note: Note): Promise<void> {
     const { account, grant } = this.#access;
     const name = DEFAULTS.serviceAccountName;
-    const controller = this.#access.user ?? `system:serviceaccount:${ACCOUNT_NAMESPACE}:${account}`;
+    const controller = this.#access.users.at(-1) ?? `system:serviceaccount:${ACCOUNT_NAMESPACE}:${account}`;
     const needs = [
       { user: controller, verb: 'watch', resource: 'serviceaccounts' },
       ...namespacesOf(this.#access).flatMap((namespace) => [

@@ -211,13 +211,20 @@ describe('A Cluster', () => {
     const { namespace } = shop;
     const subject = `system:serviceaccount:${namespace}:prod-login`;
     expect((await add(namespace, '')).code).toBe(0);
+    const mistaken = await add(namespace, `--identity Kubernetes --target-user ${subject}`);
+    expect([mistaken.code, mistaken.stderr]).toEqual([
+      1,
+      expect.stringContaining(`knows this login as home:${subject}`),
+    ]);
+    expect(await shop.has('secrets/prod-kubeconfig')).toBe(true);
     const added = await add(namespace, `--identity Kubernetes --target-user home:${subject}`);
     expect(added.code, added.stderr).toBe(0);
     expect(added.stdout).toContain(
       `issuer    ${ISSUER}\n  subject   ${subject}\n  audience  convoy:${target().url}\n`,
     );
-    expect(await shop.has('secrets/prod-kubeconfig')).toBe(false);
+    await home.api.waitForGone(`/api/v1/namespaces/${namespace}/secrets`, 'prod-kubeconfig');
     expect(await target().kubectl('get', 'secrets', '-n', 'kube-system')).not.toContain(namespace);
+    expect((await add(namespace, '--target-user nobody')).code).toBe(1);
     await ship(shop);
     expect((await add(namespace, '--label tier=1')).stdout).toContain(subject);
     expect((await convoy(['release', 'diff', 'app', '-n', namespace])).stderr).toContain(
@@ -299,7 +306,9 @@ describe('A Cluster', () => {
     expect(since(/\/blobs\/|^PATCH /)).toEqual([]);
     expect(
       since(/gke\.goog/)
-        .filter(({ url }) => !url.searchParams.has('watch') && url.pathname !== '/version')
+        .filter(
+          ({ url }) => !url.searchParams.has('watch') && !/version|selfsubjectreviews/.test(url.pathname),
+        )
         .map(({ url }) => url.href),
     ).toEqual([]);
     await Promise.all([shop.is('Applied'), puller.is('Applied')]);

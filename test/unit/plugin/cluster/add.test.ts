@@ -68,7 +68,11 @@ describe('the account of a Cluster', () => {
 });
 
 describe('cluster add', () => {
-  const home = { at: { namespace: 'apps', name: 'prod' }, secretAt: { namespace: 'apps', name: 'prod-k' } };
+  const home = {
+    at: { namespace: 'apps', name: 'prod' },
+    accountAt: { namespace: 'apps', name: 'prod-login' },
+    secretAt: { namespace: 'apps', name: 'prod-k' },
+  };
   const cluster: Cluster = { apiVersion: API_VERSION, kind: 'Cluster', metadata: home.at };
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: home.secretAt };
   const going = { ...cluster, metadata: { ...home.at, deletionTimestamp: '2026-03-01T12:00:00Z' } };
