@@ -13,13 +13,16 @@ import type { TextFile } from '../../engine/source/files.ts';
 const MAY_BE_FOREIGN = /argoproj\.io\/|fluxcd\.(?:controlplane\.)?io\//;
 
 /**
- * The objects of Argo CD and Flux in files, and the ConfigMaps and Secrets with their settings. A repository also has templates and other YAML, so
- * what cannot be read is no error.
+ * The objects of Argo CD and Flux in files, and the ConfigMaps, Secrets and ServiceAccounts with their settings. A repository also has templates
+ * and other YAML, so what cannot be read is no error.
  * @param unreadable receives the applications among that
  */
 export function objectsIn(files: readonly TextFile[], unreadable: Imported[] = []): KubeObject[] {
   return files
-    .filter(({ text }) => MAY_BE_FOREIGN.test(text) || /ConfigMap|kind["' :]+Secret|part-of/.test(text))
+    .filter(
+      ({ text }) =>
+        MAY_BE_FOREIGN.test(text) || /ConfigMap|kind["' :]+(?:Secret|ServiceAccount)|part-of/.test(text),
+    )
     .flatMap(({ path, text }) =>
       parseKustomizeParts(text, path).flatMap((part) => {
         if (!('problem' in part))
