@@ -11,9 +11,13 @@ import { type ApiError, isForbidden, unless } from '../../kube/transport/errors.
 /** One page is enough to find out why pods fail. */
 const MAX_PODS = 500;
 
-const EVENTS: ApiResource = { ...PODS, kind: 'Event', plural: 'events' };
+export const EVENTS: ApiResource = { ...PODS, kind: 'Event', plural: 'events' };
 
-interface Event extends KubeObject {
+export interface Event extends KubeObject {
+  type?: string;
+  involvedObject?: { kind?: string; name?: string };
+  count?: number;
+  series?: { count?: number; lastObservedTime?: string };
   reason?: string;
   message?: string;
   lastTimestamp?: string | null;

@@ -28,26 +28,41 @@ const ACTIONS: Readonly<Record<Verb, Action>> = {
     textOf(suspendedLines(await setSuspended(session, name, { suspend: true, reason }))),
   'release resume': async (session, { name }) =>
     textOf(resumedLines(await setSuspended(session, name, { suspend: false }))),
-  'fleet pause': ofFleet('Pause'),
-  'fleet resume': ofFleet('Resume'),
-  'fleet approve': ofFleet('Approve'),
-  'fleet expedite': ofFleet('Expedite'),
-  'fleet abort': ofFleet('Abort'),
-  'fleet set-version': ofFleet('SetVersion'),
-  'fleet clear-hold': ofFleet('ClearHold'),
+  'fleet pause': ofFleet,
+  'fleet resume': ofFleet,
+  'fleet approve': ofFleet,
+  'fleet expedite': ofFleet,
+  'fleet abort': ofFleet,
+  'fleet set-version': ofFleet,
+  'fleet clear-hold': ofFleet,
 };
 
-function ofFleet(verb: FleetRequest['verb']): Action {
-  return async (session, asked) =>
-    doneText(
-      await actOnFleet(session, asked.name, {
-        verb,
-        reason: required(asked, 'reason'),
-        ...((verb === 'SetVersion' || verb === 'Approve') && { version: required(asked, 'version') }),
-        ...(asked.expedite === true && { expedite: true }),
-        ...(asked.skipCanary === true && { skipCanary: true }),
-      }),
-    );
+async function ofFleet(session: Session, asked: UserAction): Promise<string> {
+  const request = { ...fleetRequest(asked), reason: required(asked, 'reason') };
+  return doneText(await actOnFleet(session, asked.name, request));
+}
+
+const OF_FLEET: Partial<Record<Verb, FleetRequest['verb']>> = {
+  'fleet pause': 'Pause',
+  'fleet resume': 'Resume',
+  'fleet approve': 'Approve',
+  'fleet expedite': 'Expedite',
+  'fleet abort': 'Abort',
+  'fleet set-version': 'SetVersion',
+  'fleet clear-hold': 'ClearHold',
+};
+
+/** @throws CliProblem */
+export function fleetRequest(asked: UserAction): Omit<FleetRequest, 'reason'> {
+  const verb = OF_FLEET[asked.verb];
+  if (verb === undefined) throw new CliProblem(`${asked.verb} is no action for a Fleet`);
+  return {
+    verb,
+    ...((verb === 'SetVersion' || verb === 'Approve') && { version: required(asked, 'version') }),
+    ...(asked.application !== undefined && { application: asked.application }),
+    ...(asked.expedite === true && { expedite: true }),
+    ...(asked.skipCanary === true && { skipCanary: true }),
+  };
 }
 
 function required<Field extends keyof UserAction>(
@@ -68,6 +83,7 @@ const TYPES: Readonly<Record<keyof UserAction, 'string' | 'number' | 'boolean'>>
   force: 'boolean',
   to: 'number',
   version: 'string',
+  application: 'string',
   expedite: 'boolean',
   skipCanary: 'boolean',
 };

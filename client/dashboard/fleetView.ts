@@ -10,6 +10,8 @@ import { printable } from '../text/text.ts';
 import { fleetOffers } from './offers.ts';
 import type { FleetActionLine, FleetPage, FleetWaveLine, RolloutLine } from './protocol.ts';
 import { fleetRow } from './rows.ts';
+import { rolloutOffers } from './setOffers.ts';
+import type { ReleaseSet } from '../../api/set.ts';
 import { type Mark, versionMark } from './marks.ts';
 import { isOfReleases } from './membership.ts';
 import { storeKey } from '../../api/object.ts';
@@ -30,10 +32,17 @@ export function fleetView(
     lacks,
     find,
     ailing,
-  }: { lacks: string | undefined; find: string; ailing: ReadonlySet<string | undefined> },
+    set,
+  }: {
+    lacks: string | undefined;
+    find: string;
+    ailing: ReadonlySet<string | undefined>;
+    set: ReleaseSet | undefined;
+  },
 ): FleetPage {
   const { fleet, rollout, rollouts, members } = state;
   const { updated = 0, total = 0 } = fleet.status?.members ?? {};
+  const { releaseSet } = fleet.spec.members;
   const found =
     find === '' ? members : members.filter(({ namespace, name }) => `${namespace}/${name}`.includes(find));
   const isActive = rollout?.status?.state === 'Running' || rollout?.status?.state === 'Paused';
@@ -52,7 +61,8 @@ export function fleetView(
   const marksOf = (wave: number): string => (byWave.get(wave) ?? []).map(markOf).join('');
   return {
     type: 'fleet',
-    row: fleetRow(fleet, rollout),
+    row: fleetRow(fleet, rollout, set),
+    ...(releaseSet !== undefined && { set: releaseSet }),
     generation: generationOf(state),
     change: rollout === undefined ? '' : changeText(rollout.spec.sourceVersion, rollout.spec.version),
     version: fleet.status?.version ?? '',
@@ -80,7 +90,7 @@ export function fleetView(
     versions,
     actions: actions.slice(0, SHOWN).map(actionLine),
     rollouts: rollouts.toReversed().map(rolloutLine),
-    offers: fleetOffers(fleet, rollout, rollouts),
+    offers: releaseSet === undefined ? fleetOffers(fleet, rollout, rollouts) : rolloutOffers(fleet, rollout),
     ...(lacks === undefined ? {} : { lacks }),
   };
 }

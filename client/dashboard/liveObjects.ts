@@ -47,6 +47,7 @@ export async function liveObjectsOf(
         const words = ['kubectl', 'describe', `${resource.plural}${group && `.${group}`}`, quoted(name)];
         const command = [...words, ...(namespace === '' ? [] : ['-n', namespace])].join(' ');
         return {
+          group,
           kind,
           namespace,
           name: printable(name),

@@ -46,6 +46,7 @@ function describedIn(
     namespace: fleet.metadata.namespace ?? '',
     name: fleet.metadata.name,
     ...(version !== undefined && { running: printable(version) }),
+    ...(fleet.spec.members.releaseSet !== undefined && { set: fleet.spec.members.releaseSet }),
     wanted: fleet.status?.version ?? '',
     ...(member !== undefined && { place: printable(`wave ${member.wave}, account ${member.account}`) }),
     signals: signals.flatMap(({ name }) =>

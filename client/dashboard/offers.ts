@@ -5,12 +5,12 @@ import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollou
 import { afterResume, afterSync, afterUnpin } from '../../engine/summary/afterChange.ts';
 import { isPinHeldUp } from '../state/heldPin.ts';
 import type { Offer } from './protocol.ts';
-import { listedStateNow } from './rows.ts';
+import { listedStateNow } from './states.ts';
 import type { UserAction } from './userAction.ts';
 import { isProven } from '../../engine/fleet/evidence/canary.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
 
-type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<UserAction, 'namespace' | 'name'> };
+export type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<UserAction, 'namespace' | 'name'> };
 
 /**
  * The actions that make sense for a Release now, the most likely one first.
@@ -32,7 +32,7 @@ export function releaseOffers(release: Release, isMember: boolean): Offer[] {
 }
 
 /** @param compared what its preview compares, or what else must not have changed when it is confirmed */
-function offerOf(
+export function offerOf(
   draft: Draft,
   { namespace = '', name, uid }: Release['metadata'],
   compared: unknown[] = [],

@@ -1,13 +1,16 @@
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { defined } from '../../engine/objects/value.ts';
-import { type StateName, STATES } from '../../engine/summary/listedState.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { readyOf } from '../lines/setReady.ts';
+import { type ListedState, type StateName, STATES } from '../../engine/summary/listedState.ts';
 import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import { rankReleases } from '../lines/clusterWaves.ts';
-import { RowInventories } from './inventories.ts';
-import type { Overview, Row } from './protocol.ts';
-import { byNeed, fleetRow, keyOf, needsInventory, releaseRow, listedStateNow } from './rows.ts';
-import { setsOf } from './sets.ts';
+import { RowDetails } from './rowDetails.ts';
+import { listedStateNow, type StateOf, stateOfSet, statesBeside } from './states.ts';
+import type { Overview, Row, Sets } from './protocol.ts';
+import { byNeed, fleetRow, keyOf, releaseRow } from './rows.ts';
+import { gridsOf } from './sets.ts';
 import type { Stream, View } from './tab.ts';
 import type { Watched } from './watched.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
@@ -23,21 +26,24 @@ interface Choice {
 }
 
 /** The list of Releases and Fleets. */
-export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: Choice): View {
-  const inventories = new RowInventories(watched, ring);
+export function overviewOf(watched: Watched, stream: Stream, { find, more }: Choice): View {
+  const details = new RowDetails(watched, stream);
   let sent = new Map<string, string>();
   let before = '';
   let gridsBefore: string | undefined;
   return () => {
     const releases = watched.releases();
-    const fleets = watched.fleets().map(([fleet, rollout]) => fleetRow(fleet, rollout));
+    const fleets = watched.fleets().map(([fleet, rollout]) => fleetRow(fleet, rollout, watched.setOf(fleet)));
+    const allSets = watched.sets();
+    const stateOf = statesBeside(allSets);
     const found = find === '' ? releases : releases.filter((release) => storeKey(release).includes(find));
-    const chosen = firstOfEach(found, SHOWN * (more + 1));
-    if (watched.trouble === undefined)
-      inventories.follow(chosen.filter((release) => needsInventory(listedStateNow(release))));
+    const chosen = firstOfEach(found, SHOWN * (more + 1), stateOf);
+    details.follow(chosen);
     const rows = [
       ...fleets.filter(({ namespace, name }) => `${namespace}/${name}`.includes(find)),
-      ...chosen.map((release) => releaseRow(release, inventories.of(release), watched.now())),
+      ...chosen.map((release) =>
+        releaseRow(release, { listed: stateOf(release), ...details.of(release) }, watched.now()),
+      ),
     ];
     const order = folded(rows, find === '' ? heldBy(releases, watched.now()) : new Map<string, string>());
     const texts = new Map(rows.map((row) => [keyOf(row), JSON.stringify(row)]));
@@ -47,7 +53,9 @@ export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: C
     const overview: Overview = {
       type: 'overview',
       total: releases.length + fleets.length,
-      counts: countOf([...fleets, ...releases.map(listedStateNow)].map(({ state }) => state)),
+      counts: countOf(
+        [...fleets, ...troubledSets(watched, allSets), ...releases.map(stateOf)].map(({ state }) => state),
+      ),
       order,
       ...(dropped.length > 0 && { dropped }),
       rows: Object.fromEntries(changed.map((row) => [keyOf(row), row])),
@@ -56,10 +64,8 @@ export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: C
     const shape = JSON.stringify([order, overview.counts, overview.more]);
     const isSame = shape === before && changed.length + dropped.length === 0;
     before = shape;
-    const sets = setsOf(
-      watched.sets().filter((set) => storeKey(set).includes(find)),
-      releases,
-    );
+    const foundSets = allSets.filter((set) => storeKey(set).includes(find));
+    const sets: Sets = { type: 'sets', sets: gridsOf(watched, foundSets, { releases, details }) };
     const grids = JSON.stringify(sets);
     const messages = [...(isSame ? [] : [overview]), ...(grids === gridsBefore ? [] : [sets])];
     gridsBefore = grids;
@@ -67,9 +73,16 @@ export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: C
   };
 }
 
-function firstOfEach(releases: readonly Release[], limit: number): Release[] {
+/** A set counts as its Fleet. One without a Fleet counts by itself while it is not ready. */
+function troubledSets(watched: Watched, sets: readonly ReleaseSet[]): ListedState[] {
+  return sets
+    .filter((set) => watched.fleetOf(set) === undefined && !readyOf(set).isReady)
+    .map((set) => stateOfSet(set, undefined));
+}
+
+function firstOfEach(releases: readonly Release[], limit: number, stateOf: StateOf): Release[] {
   const byState = Map.groupBy(releases, (release) =>
-    release.status?.allowedDrift === undefined ? listedStateNow(release).state : 'edited',
+    release.status?.allowedDrift === undefined ? stateOf(release).state : 'edited',
   );
   return [...byState.values()].flatMap((some) => some.slice(0, limit));
 }

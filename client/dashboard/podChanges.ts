@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { PODS } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
@@ -13,14 +13,19 @@ const NAME_PREFIX = 50;
 /** Notices changes of the pods on a page. A pod that starts to crash often changes nothing in its Release. */
 export class PodChanges {
   readonly #client: KubeClient;
-  readonly #stream: Stream;
+  readonly #stream: Pick<Stream, 'ring' | 'signal'>;
   /** By namespace. */
   readonly #watches = new Map<string, AbortController>();
   #workloads: readonly Required<ObjectName>[] = [];
-  #isDue = false;
+  /** The workloads whose pods have changed during the pause. */
+  readonly #due = new Set<string>();
+  /** By workload. */
+  #versions = new Map<string, number>();
+  #lastVersion = 0;
+  /** Grows with each change. */
   count = 0;
 
-  constructor(client: KubeClient, stream: Stream) {
+  constructor(client: KubeClient, stream: Pick<Stream, 'ring' | 'signal'>) {
     this.#client = client;
     this.#stream = stream;
   }
@@ -28,6 +33,10 @@ export class PodChanges {
   /** Replaces the workloads whose pods are watched. */
   follow(workloads: readonly Required<ObjectName>[]): void {
     this.#workloads = workloads;
+    // The pods of a new one may have changed while nobody was looking.
+    this.#versions = new Map(
+      workloads.map(storeKey).map((key) => [key, this.#versions.get(key) ?? ++this.#lastVersion]),
+    );
     const namespaces = new Set(workloads.map(({ namespace }) => namespace));
     for (const [namespace, watch] of this.#watches) {
       if (namespaces.has(namespace)) continue;
@@ -36,6 +45,11 @@ export class PodChanges {
     }
     for (const namespace of namespaces)
       if (!this.#watches.has(namespace)) this.#watches.set(namespace, this.#watch(namespace));
+  }
+
+  /** Changes when the pods of a workload do. */
+  versionOf(workload: Required<ObjectName>): number {
+    return this.#versions.get(storeKey(workload)) ?? 0;
   }
 
   #watch(namespace: string): AbortController {
@@ -53,10 +67,12 @@ export class PodChanges {
   readonly #seen = ({ metadata: pod }: KubeObject): void => {
     const owns = ({ namespace, name }: Required<ObjectName>): boolean =>
       pod.namespace === namespace && pod.name.startsWith(name.slice(0, NAME_PREFIX));
-    if (this.#isDue || !this.#workloads.some(owns)) return;
-    this.#isDue = true;
+    const isPausing = this.#due.size > 0;
+    for (const workload of this.#workloads.filter(owns)) this.#due.add(storeKey(workload));
+    if (isPausing || this.#due.size === 0) return;
     setTimeout(() => {
-      this.#isDue = false;
+      for (const key of this.#due) this.#versions.set(key, ++this.#lastVersion);
+      this.#due.clear();
       this.count += 1;
       this.#stream.ring();
     }, PAUSE_MS).unref();

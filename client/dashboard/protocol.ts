@@ -40,6 +40,7 @@ export interface Row extends ListedState {
   editedUntil?: string;
   /** The first object that is in trouble, and what it says. */
   cause?: string;
+  pods?: PodCause;
   since?: string;
   /** When the next time limit ends, of a gate or of the rollout, and when it began. */
   until?: string;
@@ -50,11 +51,18 @@ export interface Row extends ListedState {
   place?: { cluster: string; wave: number };
 }
 
+/** Why the pods of a Release are not ready. */
+export interface PodCause {
+  /** Such as `2 pods: ImagePullBackOff`. */
+  text: string;
+  isFailing: boolean;
+}
+
 /** Rows that are new or have changed, and the order of all. */
 export interface Overview {
   type: 'overview';
   total: number;
-  /** Releases and Fleets in each state. */
+  /** Releases, Fleets and sets in each state. */
   counts: Partial<Record<StateName, number>>;
   /** Keys of the rows. Those that another one holds are only in its `holds`. */
   order: string[];
@@ -71,40 +79,54 @@ export interface Sets {
   sets: SetGrid[];
 }
 
-export interface SetGrid {
+export interface SetGrid extends Omit<ListedState, 'reason'> {
   namespace: string;
   name: string;
   isReady: boolean;
-  hasFailed: boolean;
-  summary: string;
-  /** The other lines of `set why`. */
-  reasons: string[];
-  applications: ApplicationLine[];
+  /** What its status says of a failure that is not that of an application. */
+  cause?: string;
   /** The variable of the first generator. */
   corner: string;
   columns: string[];
-  /** A cell shows the Release that needs most attention. */
-  rows: {
-    name: string;
-    cells: ({ name: string; state: StateName; version: string; count: number } | null)[];
-  }[];
+  rows: { name: string; cells: (SetCell | null)[] }[];
   /** Rows and columns that were not sent. */
   more: number;
 }
 
-export interface ApplicationLine extends Pick<ApplicationRow, 'name' | 'state' | 'updated' | 'releases'> {
+/** Of the `count` Releases in a cell, the one that needs most attention. */
+export interface SetCell extends Pick<Row, 'name' | 'state' | 'pods' | 'version'> {
+  count: number;
+}
+
+export interface ApplicationLine extends Pick<
+  ApplicationRow,
+  'name' | 'state' | 'updated' | 'releases' | 'release'
+> {
   message: string;
-  /** Set if it is held: what to do, and the commands that decide. */
+  /** Those of `release`. */
+  pods?: PodCause;
+  /** Set if it is held: what to do, and the commands that decide if the page has no buttons for them. */
   advice?: { text: string; commands: string[] };
 }
 
 /** The objects of a Release that exist, and that the person may list. */
 export interface LiveObjects {
-  objects: { kind: string; namespace: string; name: string; createdAt: string; command: string }[];
+  objects: (ObjectKey & { createdAt: string; command: string })[];
   /** Objects that were not sent. */
   more: number;
   /** The kinds that the person may not list. */
   hidden: string[];
+}
+
+export interface Events {
+  events: { at: string; about: string; reason: string; message: string; count: number; isWarning: boolean }[];
+}
+
+/** The Releases that an action on a set is about. */
+export interface Moves {
+  applications: { name: string; lines: string[] }[];
+  /** Otherwise some of them may have that content already. */
+  isExact: boolean;
 }
 
 /** Stored versions are Secrets. */
@@ -145,10 +167,7 @@ export interface WaveLine {
   gate?: { limit?: string; until?: string };
 }
 
-export interface TroubledObject {
-  kind: string;
-  namespace: string;
-  name: string;
+export interface TroubledObject extends ObjectKey {
   wave: number;
   message: string;
   /** Whether it has pods that the page can read, or will have. */
@@ -189,6 +208,8 @@ export interface EditLine {
 export interface Membership {
   namespace: string;
   name: string;
+  /** The set that has made the Fleet. */
+  set?: string;
   /** The version that the member runs, if that is known. */
   running?: string;
   /** The version of the Fleet. */
@@ -213,13 +234,15 @@ export interface Offer {
   typed?: string;
   /** The action changes objects: which ones, says a diff with this version. */
   preview?: { to?: string };
+  /** The action is about Releases of a set: the sentence above their list. */
+  moves?: string;
   /** Changes when the dialog would be about another object, or would name other changes. */
   basis: string;
 }
 
-/** What the pages of a Release and of a Fleet have in common. */
-interface Detail {
-  row: Row;
+/** What the pages of a Release, a Fleet and a set have in common. */
+export interface Detail<Shown = Row> {
+  row: Shown;
   /** Changes when a dialog that is open does not say the truth any more. */
   generation: string;
   /** What happens at `row.until`, or next. */
@@ -247,6 +270,14 @@ export interface ReleasePage extends Detail {
   causes: string[];
   edits: EditLine[];
   member?: Membership;
+}
+
+export interface SetPage extends Detail<SetGrid> {
+  type: 'set';
+  hasFleet: boolean;
+  /** What the set says besides its applications. */
+  reasons: string[];
+  applications: ApplicationLine[];
 }
 
 export interface FleetWaveLine {
@@ -293,6 +324,8 @@ export interface RolloutLine {
 
 export interface FleetPage extends Detail {
   type: 'fleet';
+  /** The set that has made it. */
+  set?: string;
   /** Such as `1.42.3 → 1.43.0`. */
   change: string;
   version: string;
@@ -353,6 +386,7 @@ export type Message =
   | Sets
   | ReleasePage
   | FleetPage
+  | SetPage
   | Trouble
   | Controller
   | Hidden

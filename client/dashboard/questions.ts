@@ -10,6 +10,10 @@ import { PLAIN, refusal } from './actions.ts';
 import { differencesOf } from './differences.ts';
 import { previewOf } from './preview.ts';
 import { maySeeVersions } from './identity.ts';
+import type { ObjectKey } from '../../api/object.ts';
+import type { Command } from '../sets/moves.ts';
+import { yamlOf } from './liveObject.ts';
+import { movesFor } from './moves.ts';
 import { NEEDS_SECRETS } from './protocol.ts';
 
 export interface Question {
@@ -21,11 +25,15 @@ export interface Question {
   /** Versions of the history; empty if they are not asked for. */
   versions: Record<'from' | 'to' | 'version', string>;
   now: Date;
+  /** An object of the Release. */
+  object?: ObjectKey;
+  /** If the question is about a set. */
+  command?: Command | undefined;
 }
 
 type Answer = (session: Session, question: Question) => Promise<object>;
 
-const ANSWERS: Record<'preview' | 'changes' | 'differences' | 'objects', Answer> = {
+const ANSWERS: Record<'preview' | 'changes' | 'differences' | 'objects' | 'yaml' | 'moves', Answer> = {
   /** What an action would change. */
   preview: (session, { name, versions }) => previewOf(session, name, versions.to || null),
   /** All fields that differ between two versions. */
@@ -44,7 +52,14 @@ const ANSWERS: Record<'preview' | 'changes' | 'differences' | 'objects', Answer>
     ok: true,
     text: await renderText(await readRender(session, name, parseReference(versions.version, 'version'))),
   }),
+  /** One object as it is on the cluster. */
+  yaml: (session, { release, object }) => yamlOf(session, release, object),
+  /** The Releases that an action on a set would change. */
+  moves: (session, { command, now }) => movesFor(session, command, now),
 };
+
+/** These have an answer for those who may not read Secrets, too. */
+const FOR_ALL: ReadonlySet<Question['about']> = new Set(['preview', 'yaml', 'moves']);
 
 /** The advice of the commands is to ask for Secrets, which would give a viewer each password of the namespace. */
 export async function answerQuestion(session: Session, question: Question): Promise<object> {
@@ -52,7 +67,7 @@ export async function answerQuestion(session: Session, question: Question): Prom
   const calm = { ok: false, text: NEEDS_SECRETS };
   const answer = async (): Promise<object> => {
     const hasSecrets = await maySeeVersions(session.client, namespace);
-    if (!hasSecrets && about !== 'preview') return calm;
+    if (!hasSecrets && !FOR_ALL.has(about)) return calm;
     return await ANSWERS[about]({ ...session, namespace }, question).catch((error: unknown) => {
       const refused = refusal(error);
       return !hasSecrets && /\bsecrets?\b/i.test(refused.text) ? calm : refused;

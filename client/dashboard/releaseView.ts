@@ -31,6 +31,7 @@ import { readWaveObjects } from './waveObjects.ts';
 import { hidingFor } from '../pods/hiding.ts';
 import { hasOwnRevisions } from '../../engine/source/place.ts';
 import { signatureOf, signatureText } from '../text/signature.ts';
+import type { ListedState } from '../../engine/summary/listedState.ts';
 import { commitLink } from './commitLink.ts';
 
 /** Objects of which the page names the health. */
@@ -45,7 +46,8 @@ export async function releaseView(
     lacks,
     hasSecrets,
     member,
-  }: { lacks: string | undefined; hasSecrets: boolean; member: Membership | undefined },
+    listed,
+  }: { lacks: string | undefined; hasSecrets: boolean; member: Membership | undefined; listed: ListedState },
 ): Promise<ReleasePage> {
   const now = watched.now();
   const [inventory, hide] = await Promise.all([
@@ -65,10 +67,13 @@ export async function releaseView(
       ? watched.session.kubectlFlags
       : [`--context=CONTEXT_OF_${cluster.replace('/', '_')}`];
   const { source } = release.status ?? {};
+  const pods = looked.objects.flatMap(({ pods: groups = [] }) =>
+    'unreadable' in groups ? [] : groups.slice(0, 1),
+  );
   const then = nextLimit(report)?.outcome;
   return {
     type: 'release',
-    row: releaseRow(release, inventory, now),
+    row: releaseRow(release, { listed, inventory, pods }, now),
     generation: String(release.metadata.generation),
     revision: shortRevision(source?.revision),
     ...(source?.fetchedAt === undefined ? {} : { revisionAt: source.fetchedAt }),
@@ -111,9 +116,7 @@ function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
 function objectLine(object: WhyObject, flags: readonly string[]): TroubledObject {
   const { key, wave, health, pods = [], logs } = object;
   return {
-    kind: key.kind,
-    namespace: key.namespace,
-    name: key.name,
+    ...key,
     wave,
     message: printable(
       health === undefined

@@ -14,6 +14,9 @@ import { answerQuestion, type Question } from './questions.ts';
 import { readPlace, readValue, readObjectKey } from './request.ts';
 import { jsonObjectIn } from '../../api/json.ts';
 import { liveObjectsOf } from './liveObjects.ts';
+import { eventsOf } from './liveObject.ts';
+import { commandIn } from './moves.ts';
+import { setOffers } from './setOffers.ts';
 
 /** In a shared dashboard, the watches are those of several people, and this is the one who asks. */
 interface Visitor {
@@ -29,7 +32,7 @@ export function dataRoutes(
 ): Record<string, Route> {
   const session = (): Session => (visitor ?? watched).session;
   const asking =
-    (about: Question['about']): Route =>
+    (about: Question['about'], more?: (query: URLSearchParams) => Partial<Question>): Route =>
     async (_, response, { searchParams: query }) => {
       const { namespace, name } = readPlace(query);
       const versions = {
@@ -44,6 +47,7 @@ export function dataRoutes(
         versions,
         release: watched.release(namespace, name),
         now: watched.now(),
+        ...more?.(query),
       };
       sendJson(response, await (visitor?.ask(question) ?? answerQuestion(session(), question)));
     };
@@ -61,6 +65,13 @@ export function dataRoutes(
     'GET /api/changes': asking('changes'),
     'GET /api/differences': asking('differences'),
     'GET /api/objects': asking('objects'),
+    'GET /api/yaml': asking('yaml', (query) => ({ object: readObjectKey(query) })),
+    'GET /api/moves': asking('moves', (query) => ({ command: commandIn(watched, query) })),
+    'GET /api/events': async (_, response, { searchParams }) => {
+      const { namespace, name } = readPlace(searchParams);
+      const key = readObjectKey(searchParams);
+      sendJson(response, await eventsOf(session(), watched.release(namespace, name), key).catch(refusal));
+    },
     'GET /api/pods': async (_, response, { searchParams }) => {
       const { namespace, name } = readPlace(searchParams);
       sendJson(
@@ -86,7 +97,7 @@ function viewOf(watched: Watched, stream: Stream, query: URLSearchParams): View 
   const find = readValue(query, 'find', /^/).trim().toLowerCase();
   const page = readValue(query, 'page', /^(?:overview|release|fleet|set|)$/);
   if (page === 'release') return releaseOf(watched, stream, at);
-  if (page === 'set') return setOf(watched, at);
+  if (page === 'set') return setOf(watched, stream, at);
   if (page === 'fleet') return fleetOf(watched, at, find);
   return overviewOf(watched, stream, { find, more: Number(readValue(query, 'more', /^\d{0,4}$/)) });
 }
@@ -124,10 +135,11 @@ function factsNow(
     );
   }
   const { state } = watched.fleet(namespace, name) ?? {};
-  return (
-    state && {
-      generation: generationOf(state),
-      offers: fleetOffers(state.fleet, state.rollout, state.rollouts),
-    }
-  );
+  if (state === undefined) return undefined;
+  const { fleet, rollout, rollouts } = state;
+  const offers =
+    fleet.spec.members.releaseSet === undefined
+      ? fleetOffers(fleet, rollout, rollouts)
+      : setOffers(watched.setOf(fleet), fleet, rollout);
+  return { generation: generationOf(state), offers };
 }

@@ -11,10 +11,12 @@ import { readWaveStrategy } from '../../engine/waves/clusterWave.ts';
 import { failingText } from '../lines/fleetWhy.ts';
 import { type WhyReport, whyReport } from '../why/whyReport.ts';
 import type { InventoryView } from '../session/inventory.ts';
-import { readinessOf, listedStateIn } from '../state/readiness.ts';
 import { printable, shortDigest } from '../text/text.ts';
 import { nextLimit } from './limit.ts';
-import type { Row } from './protocol.ts';
+import type { PodCause, Row } from './protocol.ts';
+import { listedStateNow, stateOfSet } from './states.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { sourceText } from '../../source/read/kinds.ts';
 import { hasOwnRevisions } from '../../engine/source/place.ts';
 import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
@@ -24,23 +26,23 @@ const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */
 const IN_TROUBLE: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'Unknown', 'Waiting', 'Updating']);
 
-const listedStates = new WeakMap<Release, ListedState>();
-
-/** What the Ready condition alone says. */
-export function listedStateNow(release: Release): ListedState {
-  return listedStates.getOrInsertComputed(release, () => listedStateIn(release, readinessOf(release)));
-}
-
 export function needsInventory({ state }: ListedState): boolean {
   return IN_TROUBLE.has(state);
 }
 
-/** @param inventory undefined if the state needs none */
-export function releaseRow(release: Release, inventory: InventoryView | undefined, now: Date): Row {
+/** What is known of a Release besides its own status. */
+export interface RowFacts {
+  listed: ListedState;
+  /** Undefined if the state needs none. */
+  inventory?: InventoryView | undefined;
+  /** The first group of each object that is not healthy. */
+  pods?: readonly PodGroup[];
+}
+
+export function releaseRow(release: Release, { listed, inventory, pods = [] }: RowFacts, now: Date): Row {
   const { namespace = '', name } = release.metadata;
   const report = whyReport(release, inventory ?? [], now);
   const { readiness, objects } = report;
-  const listed = listedStateNow(release);
   const [first] = objects;
   const [editedUntil] = (release.status?.allowedDrift ?? []).map((one) => one.until).sort();
   const { until, since = 0 } = nextLimit(report) ?? {};
@@ -57,8 +59,18 @@ export function releaseRow(release: Release, inventory: InventoryView | undefine
     ...(until === undefined
       ? {}
       : { until: new Date(until).toISOString(), gateSince: new Date(since).toISOString() }),
-    ...causeOf(listed, report, first),
+    ...causeOf(listedStateNow(release), report, first),
+    ...podCauseOf(pods),
   };
+}
+
+export function podCauseOf(groups: readonly PodGroup[]): { pods?: PodCause } {
+  const worst =
+    groups.find(({ severity }) => severity === 'failing') ??
+    groups.find(({ severity }) => severity === 'starting');
+  return worst === undefined
+    ? {}
+    : { pods: { text: printable(podGroupText(worst)), isFailing: worst.severity === 'failing' } };
 }
 
 /** What is applied. The revision of manifests in the cluster is only a digest, which says nothing. */
@@ -109,13 +121,15 @@ function causeOf(
   return line === readiness.summary ? {} : { cause: shortDigest(printable(line)) };
 }
 
-export function fleetRow(fleet: Fleet, rollout: FleetRollout | undefined): Row {
+/** The Fleet of a set has the state of that set. */
+export function fleetRow(fleet: Fleet, rollout: FleetRollout | undefined, set: ReleaseSet | undefined): Row {
+  const own = listedStateOfFleet(fleet, rollout);
   const { namespace = '', name } = fleet.metadata;
   const { pause, failing = [], startedAt } = rollout?.status ?? {};
   const [first] = failing;
   const since = pause?.at ?? startedAt;
   return {
-    ...listedStateOfFleet(fleet, rollout),
+    ...(set === undefined ? own : stateOfSet(set, own)),
     kind: 'fleet',
     namespace,
     name,
@@ -133,11 +147,16 @@ export function keyOf({ kind, namespace, name }: Pick<Row, 'kind' | 'namespace' 
 /** By need, those that hold others first, then by the time left, then by name. */
 export function byNeed(a: Row, b: Row): number {
   return (
-    ORDER.indexOf(a.state) - ORDER.indexOf(b.state) ||
+    rankOf(a) - rankOf(b) ||
     (b.holds?.length ?? 0) - (a.holds?.length ?? 0) ||
     Date.parse(a.until ?? '9999-01-01') - Date.parse(b.until ?? '9999-01-01') ||
     (keyOf(a) < keyOf(b) ? -1 : 1)
   );
+}
+
+/** Pods that fail need somebody before any time limit ends. */
+export function rankOf({ state, pods }: Pick<Row, 'state' | 'pods'>): number {
+  return Math.min(ORDER.indexOf(state), pods?.isFailing === true ? ORDER.indexOf('Degraded') : Infinity);
 }
 
 function withHolder(reason: string | undefined, by: string | undefined): string | undefined {

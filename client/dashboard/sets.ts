@@ -1,97 +1,135 @@
-import { SET_LABEL } from '../../api/annotations.ts';
-import { SET_REASONS, type SetReason } from '../../api/conditions.ts';
-import { storeKey } from '../../api/object.ts';
-import { labelValue } from '../../api/ownership.ts';
+// A set as a grid, and its page.
 import type { Release } from '../../api/release.ts';
 import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
-import { culpritsOf, gridOf, originOf } from '../sets/read.ts';
-import { printable } from '../text/text.ts';
-import { STATES } from '../../engine/summary/listedState.ts';
-import { readyOf } from '../lines/setReady.ts';
-import type { ApplicationLine, SetGrid, Sets } from './protocol.ts';
-import { listedStateNow } from './rows.ts';
 import { adviceFor, waysOut } from '../../engine/sets/waysOut.ts';
+import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
+import { readyOf } from '../lines/setReady.ts';
+import { gridOf, originOf } from '../sets/read.ts';
+import { printable } from '../text/text.ts';
+import { generationOf } from './fleetView.ts';
+import type { ApplicationLine, SetCell, SetGrid, SetPage } from './protocol.ts';
+import { apart } from './prose.ts';
+import type { RowDetails } from './rowDetails.ts';
+import { podCauseOf, rankOf } from './rows.ts';
+import { setOffers } from './setOffers.ts';
+import { setKeyOf, stateOfSet, statesBeside } from './states.ts';
+import type { Watched } from './watched.ts';
 
 const MAX = { rows: 50, columns: 12 };
-const ORDER = Object.keys(STATES);
 
-export function setsOf(sets: readonly ReleaseSet[], releases: readonly Release[]): Sets {
-  const bySet = Map.groupBy(sets.length === 0 ? [] : releases, ({ metadata }) =>
-    storeKey({ ...metadata, name: metadata.labels?.[SET_LABEL] ?? '' }),
-  );
-  const ownOf = ({ metadata }: ReleaseSet): Release[] =>
-    bySet.get(storeKey({ ...metadata, name: labelValue(metadata.name) })) ?? [];
-  return { type: 'sets', sets: sets.map((set) => gridFor(set, ownOf(set))) };
+interface Members {
+  /** Those of the sets, and any others. */
+  releases: readonly Release[];
+  details: RowDetails;
+}
+
+export function releasesOf(watched: Watched, set: ReleaseSet): Release[] {
+  const key = setKeyOf(set);
+  return watched.releases().filter((release) => setKeyOf(release) === key);
+}
+
+export function gridsOf(
+  watched: Watched,
+  sets: readonly ReleaseSet[],
+  { releases, details }: Members,
+): SetGrid[] {
+  const bySet = Map.groupBy(sets.length === 0 ? [] : releases, setKeyOf);
+  return sets.map((set) => gridFor(watched, set, { releases: bySet.get(setKeyOf(set)) ?? [], details }));
 }
 
 /** Of a large grid, the rows and columns that need most attention are shown. */
-function gridFor(set: ReleaseSet, releases: readonly Release[]): SetGrid {
+function gridFor(watched: Watched, set: ReleaseSet, { releases, details }: Members): SetGrid {
   const { rows, columns } = gridOf({ set, releases });
-  const culprits = culpritsOf(set);
-  const needOf = (release: Release): number =>
-    culprits.has(release.metadata.name) ? -1 : ORDER.indexOf(listedStateNow(release).state);
+  const stateOf = statesBeside([set]);
+  const lookOf = (release: Release): Pick<SetCell, 'state' | 'pods'> => ({
+    state: stateOf(release).state,
+    ...podCauseOf(details.of(release).pods),
+  });
+  const ranks = new Map(releases.map((release) => [release, rankOf(lookOf(release))]));
+  const needOf = (release: Release): number => ranks.get(release) ?? 0;
   const neediest = <T>(all: readonly T[], most: number, ownOf: (one: T) => Release[]): T[] => {
     const needs = new Map(all.map((one) => [one, Math.min(...ownOf(one).map(needOf))]));
     const chosen = new Set(all.toSorted((a, b) => (needs.get(a) ?? 0) - (needs.get(b) ?? 0)).slice(0, most));
     return all.filter((one) => chosen.has(one));
+  };
+  const cellOf = (own: readonly Release[] = []): SetCell | null => {
+    const [worst] = own.toSorted((a, b) => needOf(a) - needOf(b));
+    if (worst === undefined) return null;
+    return {
+      name: worst.metadata.name,
+      ...lookOf(worst),
+      version: printable(originOf(worst)),
+      count: own.length,
+    };
   };
   const indexes = neediest([...columns.keys()], MAX.columns, (index) =>
     rows.flatMap(({ cells }) => cells[index] ?? []),
   );
   const shown = neediest(rows, MAX.rows, ({ cells }) => cells.flat());
   const { isReady, reason, message } = readyOf(set);
-  const [summary = '', ...reasons] = message.split('\n');
+  const [line = ''] = message.split('\n', 1);
+  const fleet = watched.fleetOf(set);
+  const { state, summary } = stateOfSet(set, fleet && listedStateOfFleet(...fleet));
   return {
     namespace: set.metadata.namespace ?? '',
     name: set.metadata.name,
     isReady,
-    hasFailed: Object.hasOwn(SET_REASONS, reason) && SET_REASONS[reason as SetReason].isFailure,
-    summary: printable(summary),
-    reasons: reasons.filter((line) => !line.startsWith('kubectl convoy set ')).map(printable),
-    applications: (set.status?.applications ?? []).map((row) => applicationLine(set, row)),
+    ...(state === 'Failed' && reason !== 'RolloutStopped' && { cause: printable(apart(line).prose) }),
+    state,
+    summary,
     corner: set.spec.generators[0]?.as ?? '',
     columns: indexes.map((index) => printable(columns[index] ?? '')),
     rows: shown.map(({ name, cells }) => ({
       name: printable(name),
-      cells: indexes.map((index) =>
-        cellOf(
-          (cells[index] ?? []).toSorted((a, b) => needOf(a) - needOf(b)),
-          culprits,
-        ),
-      ),
+      cells: indexes.map((index) => cellOf(cells[index])),
     })),
     more: rows.length - shown.length + columns.length - indexes.length,
   };
 }
 
-function applicationLine({ metadata }: ReleaseSet, row: ApplicationRow): ApplicationLine {
-  const { name, state, updated, releases, message = '', isHeld = false } = row;
-  const { on, back } = waysOut(metadata, row);
-  const advice = {
-    text: printable(adviceFor(row)),
-    commands: [on, ...(back === undefined ? [] : [back])].map(printable),
-  };
+/** @param releases those of the set. @param lacks the right that the user lacks for actions */
+export function setView(
+  watched: Watched,
+  set: ReleaseSet,
+  { lacks, ...members }: Members & { lacks: string | undefined },
+): SetPage {
+  const [fleet, rollout] = watched.fleetOf(set) ?? [];
+  const { applications = [] } = set.status ?? {};
+  const said = applications.filter(({ isHeld }) => isHeld === true).map(({ name }) => `${name} `);
+  const lines = readyOf(set).message.split('\n');
   return {
-    name: printable(name),
-    state,
-    updated,
-    releases,
-    message: printable(message),
-    ...(isHeld && { advice }),
+    type: 'set',
+    row: gridFor(watched, set, members),
+    hasFleet: fleet !== undefined,
+    generation: fleet === undefined ? '' : generationOf({ fleet, rollout }),
+    // The page has the applications, and what `set why` would add.
+    reasons: lines
+      .filter((line) => !['kubectl convoy set why ', ...said].some((start) => line.startsWith(start)))
+      .map(printable),
+    applications: applications.map((row) => applicationLine(set, row, members, fleet === undefined)),
+    offers: fleet === undefined ? [] : setOffers(set, fleet, rollout),
+    ...(lacks === undefined ? {} : { lacks }),
   };
 }
 
-/** The Release that has stopped a rollout has failed, even if it still waits for its own deadline. */
-function cellOf(
-  releases: readonly Release[],
-  culprits: ReadonlySet<string>,
-): SetGrid['rows'][number]['cells'][number] {
-  const [worst] = releases;
-  if (worst === undefined) return null;
+/** @param needsCommands the page has no buttons, since it does not see the Fleet */
+function applicationLine(
+  set: ReleaseSet,
+  row: ApplicationRow,
+  { releases, details }: Members,
+  needsCommands: boolean,
+): ApplicationLine {
+  const { name, state, updated, message = '', isHeld = false } = row;
+  const { on, back } = waysOut(set.metadata, row);
+  const commands = needsCommands ? [on, ...(back === undefined ? [] : [back])].map(printable) : [];
+  const culprit = releases.find(({ metadata }) => metadata.name === row.release);
   return {
-    name: worst.metadata.name,
-    state: culprits.has(worst.metadata.name) ? 'Failed' : listedStateNow(worst).state,
-    version: printable(originOf(worst)),
-    count: releases.length,
+    name,
+    state,
+    updated,
+    releases: row.releases,
+    message: printable(message),
+    ...(culprit && { release: culprit.metadata.name, ...podCauseOf(details.of(culprit).pods) }),
+    ...(isHeld && { advice: { text: printable(adviceFor(row)), commands } }),
   };
 }

@@ -9,6 +9,8 @@ export interface UserAction {
   to?: number;
   /** The version for a Fleet. */
   version?: string;
+  /** One application of the set of a Fleet. */
+  application?: string;
   expedite?: boolean;
   skipCanary?: boolean;
 }
@@ -33,7 +35,7 @@ export type Verb = (typeof RELEASE_VERBS)[number] | (typeof FLEET_VERBS)[number]
 
 /** The arguments after `kubectl convoy`. The page shows them as the command that does the same. */
 export function argumentsOf(asked: UserAction): string[] {
-  const { verb, namespace, name, reason, force, to, version, expedite, skipCanary } = asked;
+  const { verb, namespace, name, reason, force, to, version, application, expedite, skipCanary } = asked;
   return [
     ...verb.split(' '),
     name,
@@ -41,6 +43,7 @@ export function argumentsOf(asked: UserAction): string[] {
     ...['-n', namespace],
     ...(force === true ? ['--force'] : []),
     ...(to === undefined ? [] : ['--to', String(to)]),
+    ...(application === undefined ? [] : ['--application', application]),
     ...(expedite === true ? ['--expedite'] : []),
     ...(skipCanary === true ? ['--skip-canary'] : []),
     ...(reason === undefined ? [] : ['--reason', reason]),

@@ -8,9 +8,14 @@ import type { Stream, View } from './tab.ts';
 import { type Outage, outageOf, type Watched } from './watched.ts';
 import { hasPods } from '../../kube/find.ts';
 import { membershipOf } from './membership.ts';
-import { setsOf } from './sets.ts';
+import { RowDetails } from './rowDetails.ts';
+import { rankOf } from './rows.ts';
+import { releasesOf, setView } from './sets.ts';
+import { statesBeside } from './states.ts';
 
 const RETRY_MS = 3_000;
+/** Of this many Releases of a set, its page says why their pods fail. */
+const WITH_DETAILS = 50;
 
 /** Sends each message only if it differs from the last one of its kind. */
 function onlyNew(): (message: Message, kind?: string) => Message[] {
@@ -78,6 +83,7 @@ export function releaseOf(watched: Watched, stream: Stream, at: Required<ObjectN
   return async () => {
     const release = watched.release(at.namespace, at.name);
     const member = release && membershipOf(watched, release);
+    const listed = release && statesBeside(watched.sets())(release);
     const version =
       release === undefined
         ? 'gone'
@@ -86,12 +92,18 @@ export function releaseOf(watched: Watched, stream: Stream, at: Required<ObjectN
             watched.inventoryVersion(release),
             watched.controllers.version,
             pods.count,
-            JSON.stringify(member),
+            JSON.stringify([member, listed]),
           ].join();
     if (version === shown) return [];
     const page =
       release &&
-      (await releaseView(watched, release, { lacks: await lacks(), hasSecrets: await hasSecrets(), member }));
+      listed &&
+      (await releaseView(watched, release, {
+        lacks: await lacks(),
+        hasSecrets: await hasSecrets(),
+        member,
+        listed,
+      }));
     shown = version;
     const edited =
       release?.spec.clusterRef === undefined ? (release?.status?.allowedDrift ?? []).filter(hasPods) : [];
@@ -107,19 +119,32 @@ export function fleetOf(watched: Watched, at: Required<ObjectName>, find: string
   const fresh = onlyNew();
   return async () => {
     const known = watched.fleet(at.namespace, at.name);
-    const page = known && fleetView(known, { lacks: await lacks(), find, ailing: watched.ailing() });
+    const page =
+      known &&
+      fleetView(known, {
+        lacks: await lacks(),
+        find,
+        ailing: watched.ailing(),
+        set: watched.setOf(known.state.fleet),
+      });
     return fresh(page ?? gone(at), 'page');
   };
 }
 
 /** One ReleaseSet with its Releases. */
-export function setOf(watched: Watched, at: Required<ObjectName>): View {
+export function setOf(watched: Watched, stream: Stream, { namespace, name }: Required<ObjectName>): View {
+  const lacked = askedOnce(() => lackedRight(watched.session.client, 'create', 'FleetAction', { namespace }));
+  const details = new RowDetails(watched, stream);
   const fresh = onlyNew();
-  return () => {
-    const own = watched
-      .sets()
-      .filter(({ metadata }) => metadata.namespace === at.namespace && metadata.name === at.name);
-    return fresh(own.length === 0 ? gone(at) : setsOf(own, watched.releases()), 'page');
+  return async () => {
+    const set = watched.set(namespace, name);
+    if (set === undefined) return fresh(gone({ namespace, name }), 'page');
+    const releases = releasesOf(watched, set);
+    const stateOf = statesBeside([set]);
+    details.follow(
+      releases.toSorted((a, b) => rankOf(stateOf(a)) - rankOf(stateOf(b))).slice(0, WITH_DETAILS),
+    );
+    return fresh(setView(watched, set, { releases, details, lacks: await lacked() }), 'page');
   };
 }
 

@@ -4,7 +4,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { withoutManagedFields, type KubeObject } from '../../api/object.ts';
+import { storeKey, withoutManagedFields, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import type { Warn } from '../base/problem.ts';
@@ -23,7 +23,7 @@ import type { Session } from '../session/session.ts';
 import { serverTime } from '../session/serverTime.ts';
 import type { StateName } from '../../engine/summary/listedState.ts';
 import { releaseCondition } from '../state/readiness.ts';
-import { listedStateNow } from './rows.ts';
+import { listedStateNow } from './states.ts';
 import { Mirror } from './mirror.ts';
 
 const BACKOFF = { baseMs: 500, maxMs: 3_000 };
@@ -67,7 +67,8 @@ export class Watched {
 
   readonly controllers: ControllerWatch;
   readonly #listeners = new Set<() => void>();
-  readonly #signal: AbortSignal;
+  /** Ends all watches. */
+  readonly signal: AbortSignal;
   readonly #clockAheadMs: number;
   readonly #running: Promise<void>[] = [];
   /** Watches that the API server has not allowed at some time, by kind. */
@@ -90,7 +91,7 @@ export class Watched {
   ) {
     this.session = session;
     this.namespaces = namespaces;
-    this.#signal = signal;
+    this.signal = signal;
     this.#clockAheadMs = clockAheadMs;
     this.controllers = new ControllerWatch(session, { changed: () => this.#changed(), signal, warn });
     this.#releases = this.#watch<Release>(RESOURCES.Release, {}, () => {
@@ -141,6 +142,18 @@ export class Watched {
     return this.#sets.list().map((set) => this.controllers.shown(set));
   }
 
+  set(namespace: string, name: string): ReleaseSet | undefined {
+    const set = this.#sets.get(`${namespace}/${name}`);
+    return set && this.controllers.shown(set);
+  }
+
+  /** The set that has made a Fleet. */
+  setOf({ metadata, spec: { members } }: Fleet): ReleaseSet | undefined {
+    return members.releaseSet === undefined
+      ? undefined
+      : this.set(metadata.namespace ?? '', members.releaseSet);
+  }
+
   releases(): Release[] {
     return this.#releases.list().map((release) => this.controllers.shown(release));
   }
@@ -178,6 +191,13 @@ export class Watched {
       state: stateOf(this.controllers.shown(fleet), this.#rollouts.list().filter(isOwn), waves),
       actions: this.#actions.list().filter(isOwn).sort(newestFirst),
     };
+  }
+
+  /** The Fleet that a set has made, with its last rollout. */
+  fleetOf({ metadata }: ReleaseSet): [Fleet, FleetRollout | undefined] | undefined {
+    const fleet = this.#fleets.get(storeKey(metadata));
+    if (fleet?.spec.members.releaseSet !== metadata.name) return undefined;
+    return [this.controllers.shown(fleet), this.#rolloutOf(fleet)];
   }
 
   #rolloutOf({ metadata, status }: Fleet): FleetRollout | undefined {
@@ -247,7 +267,7 @@ export class Watched {
       transform: withoutManagedFields,
     });
     reflector.onChange(changed);
-    this.#running.push(reflector.run(AbortSignal.any([this.#signal, stop.signal])));
+    this.#running.push(reflector.run(AbortSignal.any([this.signal, stop.signal])));
     return reflector;
   }
 
@@ -256,7 +276,7 @@ export class Watched {
   }
 
   async #answers(): Promise<boolean> {
-    await this.session.transport.request({ method: 'GET', path: '/version', signal: this.#signal });
+    await this.session.transport.request({ method: 'GET', path: '/version', signal: this.signal });
     return true;
   }
 
@@ -267,7 +287,7 @@ export class Watched {
 
   /** Reports that the data is old, and asks again until that is over. */
   async #lost(error: unknown, isOver: () => Promise<boolean>): Promise<void> {
-    if (this.trouble !== undefined || this.#signal.aborted) return;
+    if (this.trouble !== undefined || this.signal.aborted) return;
     const since = this.now();
     this.#report(outageOf(error, since));
     await this.#until(isOver, since);
@@ -280,7 +300,7 @@ export class Watched {
   }
 
   async #until(isOver: () => Promise<boolean>, since: Date): Promise<void> {
-    for (let attempt = 0; !this.#signal.aborted; attempt++) {
+    for (let attempt = 0; !this.signal.aborted; attempt++) {
       try {
         if (await isOver()) return;
       } catch (error) {

@@ -2,9 +2,10 @@ import { MANAGED_BY, MANAGED_BY_LABEL } from '../../api/annotations.ts';
 import { digestOf } from '../../api/digest.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { ownedBy, shortened } from '../../api/ownership.ts';
+import { ownedBy } from '../../api/ownership.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import { packRender, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
+import { packRender, RenderUnreadable } from '../../api/storedRender.ts';
+import { recordIn, recordRef } from '../../apply/stored/setSecrets.ts';
 import type { SetRecord } from '../../engine/sets/record.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
@@ -12,8 +13,6 @@ import { unlessGone } from '../../kube/transport/errors.ts';
 import { Halt } from '../base/halt.ts';
 
 const TYPE = 'convoy.kumodo.io/set-record';
-/** Whoever may write Secrets can replace a record, and it is parsed in the main process. */
-const MAX_BYTES = 8 * 1024 * 1024;
 
 interface Stored {
   record?: SetRecord | undefined;
@@ -22,7 +21,7 @@ interface Stored {
   resourceVersion?: string | undefined;
 }
 
-/** The record of one set, in a Secret that is found by the name of the set, and so also after a restore. It is read once. */
+/** The record of one set, in its Secret. It is read once. */
 export class StoredRecord {
   readonly #client: KubeClient;
   readonly #set: ReleaseSet;
@@ -30,10 +29,9 @@ export class StoredRecord {
   #stored: Promise<Stored> | undefined;
 
   constructor(client: KubeClient, set: ReleaseSet) {
-    const { name, namespace = '' } = set.metadata;
     this.#client = client;
     this.#set = set;
-    this.#ref = { namespace, name: shortened(`convoy-set-${name}`, 253) };
+    this.#ref = recordRef(set);
   }
 
   /** @throws Halt if the Secret has something else */
@@ -72,14 +70,9 @@ export class StoredRecord {
     const { resourceVersion, ownerReferences: [owner] = [] } = secret.metadata;
     // The garbage collector has yet to remove that of a deleted set.
     if (owner !== undefined && owner.uid !== this.#set.metadata.uid) return { resourceVersion };
-    const data = (secret['data'] ?? {}) as Partial<Record<'record' | 'digest', string>>;
-    const renderRef = atob(data.digest ?? '');
     try {
-      const { text } = await unpackRender(
-        { renderRef, packed: Buffer.from(data.record ?? '', 'base64') },
-        MAX_BYTES,
-      );
-      return { record: JSON.parse(text) as SetRecord, digest: owner && renderRef, resourceVersion };
+      const { record, digest } = await recordIn(secret);
+      return { record, digest: owner && digest, resourceVersion };
     } catch (error) {
       if (!(error instanceof RenderUnreadable)) throw error;
       throw this.#unusable(

@@ -1,16 +1,12 @@
 import { LRUCache } from 'lru-cache';
-import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { packRender, RENDER_SECRET_TYPE, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
+import { revisionIn } from '../../apply/stored/setSecrets.ts';
 import type { Revisions } from '../../engine/sets/situation.ts';
 import { isStoredAs, renderOf, type Revision } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { memoryToParse } from '../../kube/transport/jsonSize.ts';
 import type { Log } from '../../runtime/program/log.ts';
 import { SecretStore } from './secrets.ts';
-
-/** Whoever may write Secrets can replace a revision, and it is parsed in the main process. */
-const MAX_MEMORY = 256 * 1024 * 1024;
 
 interface Stored {
   /** Digests in the store. */
@@ -116,11 +112,7 @@ export class SetRevisions {
     if (renderRef === undefined) return undefined;
     try {
       const { text } = await this.#store.get(set, renderRef, (packed) => unpackRender(packed));
-      if (memoryToParse(Buffer.from(text)) > MAX_MEMORY) throw new RenderUnreadable('it is too large');
-      const revision = {
-        version,
-        releases: new Map((JSON.parse(text) as Release[]).map((one) => [one.metadata.name, one])),
-      };
+      const revision = revisionIn(version, text);
       loaded.set(version, revision);
       return revision;
     } catch (error) {

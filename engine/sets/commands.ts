@@ -181,7 +181,7 @@ function withoutEffect(set: Commanded, { spec }: FleetAction): Answer | undefine
 export function changesText(set: Commanded, action: FleetAction, now: Date): string {
   const { spec } = action;
   if (spec.verb !== 'Resume' && spec.verb !== 'Expedite' && spec.verb !== 'SetVersion') return '';
-  const moves = spec.verb === 'SetVersion' ? movesOfVersion(set, spec) : movesOf(set, spec, now);
+  const moves = movesOf(set, spec, now).map(({ release, text }) => `${release}: ${text}`);
   const doubt =
     spec.verb !== 'SetVersion' && isUnread(set, action)
       ? '; the set has not read its source, and uses its last fetch'

@@ -27,24 +27,34 @@ export interface Commanded {
   refusal?: string | undefined;
 }
 
-/** One line for each Release that `set-version` changes. */
+export interface Move {
+  release: string;
+  /** Such as `4e8d206 → 1ba436d`. */
+  text: string;
+}
+
+/** The Releases that a command changes. For one that only lets the rollout go on, or stops it, those that the rollout has yet to change. */
+export function movesOf(set: Commanded, spec: FleetActionSpec, now: Date): Move[] {
+  return spec.verb === 'SetVersion' ? movesOfVersion(set, spec) : movesOfChanges(set, spec, now);
+}
+
+/** The Releases that `set-version` changes. */
 export function movesOfVersion(
   set: Commanded,
   { version = '', application }: Partial<FleetActionSpec>,
-): string[] {
+): Move[] {
   const { ledger, live, revisions } = set;
   const revision = revisions.get(version);
   const content = revision === undefined ? new Map<string, Release>() : contentAt(set, ledger.good, revision);
   const applicationOf = applicationsIn(content);
   return [...content].flatMap(([name, next]) =>
     live.has(name) && (application === undefined || application === applicationOf(next))
-      ? lineFor(set, name, { next, version })
+      ? moveOf(set, name, { next, version })
       : [],
   );
 }
 
-/** The same for a resume or an expedite. */
-export function movesOf(set: Commanded, spec: FleetActionSpec, now: Date): string[] {
+function movesOfChanges(set: Commanded, spec: FleetActionSpec, now: Date): Move[] {
   const { fleet, ledger, revisions, version } = set;
   const reach = reachOf(spec, ledger, { ...set, now });
   const { hold } = fleet.status ?? {};
@@ -64,27 +74,26 @@ export function movesOf(set: Commanded, spec: FleetActionSpec, now: Date): strin
   const preferred = set.isOver || spec.application !== undefined ? set.generated : version;
   const candidates = [revisions.get(preferred ?? ''), ...revisions.values()];
   return [...wanted].flatMap(([name, digest]) => {
-    if (digest === '') return set.live.has(name) ? `${name}: is deleted` : [];
+    if (digest === '') return set.live.has(name) ? { release: name, text: 'is deleted' } : [];
     const from = candidates.find((one) => digestOf(one?.releases.get(name)) === digest);
     const next = from?.releases.get(name);
-    return from === undefined || next === undefined
-      ? []
-      : lineFor(set, name, { next, version: from.version });
+    return from === undefined || next === undefined ? [] : moveOf(set, name, { next, version: from.version });
   });
 }
 
-function lineFor(
+function moveOf(
   { live }: Commanded,
   name: string,
   { next, version }: { next: Release; version: string },
-): string[] {
+): Move[] {
   const release = live.get(name);
-  if (release === undefined) return [`${name}: is created at ${pinsOf(next) ?? originIn(version)}`];
+  if (release === undefined)
+    return [{ release: name, text: `is created at ${pinsOf(next) ?? originIn(version)}` }];
   if (isSameContent(release, next)) return [];
   const [from, to] =
     pinsOf(release) === pinsOf(next) ? [revisionNameOf(release), version] : [pinsOf(release), pinsOf(next)];
   const note = isLeftOut(release) ? ', when it is no longer pinned or suspended' : '';
-  return [`${name}: ${from ?? 'its own source'} → ${to ?? version}${note}`];
+  return [{ release: name, text: `${from ?? 'its own source'} → ${to ?? version}${note}` }];
 }
 
 /** The commits, versions or digests at which a set has pinned its sources. If they stay, only the revisions tell two contents apart. */

@@ -12,7 +12,7 @@ export const STATES = {
   Unknown: { sign: '?', word: 'Not known', tone: 'neutral' },
   RolledBack: { sign: '↶', word: 'Rolled back', tone: 'warn' },
   Waiting: { sign: '◐', word: 'Waiting', tone: 'warn' },
-  Updating: { sign: '◐', word: 'Updating', tone: 'good' },
+  Updating: { sign: '◐', word: 'Updating', tone: 'busy' },
   Suspended: { sign: '‖', word: 'Suspended', tone: 'neutral' },
   Pinned: { sign: '‖', word: 'Pinned', tone: 'neutral' },
   /** A person has paused a fleet rollout. */
@@ -112,10 +112,7 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   RolledBack: 'The last version has failed. The last healthy one runs again.',
   Suspended: 'Nothing is applied until it is resumed.',
   Progressing: (release) => `Everything is applied. ${notHealthy(release)}`,
-  Degraded: (release) => {
-    const { degraded = 0 } = release.status?.health ?? {};
-    return `${degraded} of ${objectsIn(release)} objects ${degraded === 1 ? 'is' : 'are'} degraded.`;
-  },
+  Degraded: (release) => `${someObjectsAre(release.status?.health?.degraded ?? 0, release)} degraded.`,
   AssessmentUnknown: 'The health of some objects is not known.',
   ClusterUnavailable: (release) =>
     release.spec.clusterRef === undefined
@@ -148,8 +145,14 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
 
 function notHealthy(release: Release): string {
   const { healthy = 0 } = release.status?.health ?? {};
-  const missing = objectsIn(release) - healthy;
-  return `${missing} of ${objectsIn(release)} objects ${missing === 1 ? 'is' : 'are'} not healthy yet.`;
+  return `${someObjectsAre(objectsIn(release) - healthy, release)} not healthy yet.`;
+}
+
+function someObjectsAre(some: number, release: Release): string {
+  const total = objectsIn(release);
+  return total === 1 && some === 1
+    ? 'Its object is'
+    : `${some} of ${total} objects ${some === 1 ? 'is' : 'are'}`;
 }
 
 function objectsIn({ status = {} }: Release): number {

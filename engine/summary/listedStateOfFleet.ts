@@ -1,6 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
-import { count, sentence } from '../../api/text.ts';
+import { sentence } from '../../api/text.ts';
 import type { Condition } from '../../api/release.ts';
 import type { ListedState, StateName } from './listedState.ts';
 
@@ -26,7 +26,7 @@ function shortfallOf({ status }: Fleet, version = ''): ListedState | undefined {
   const isAssessed = status.reported?.includes('healthy') ?? true;
   const unready = isAssessed ? total - skipped - ready : 0;
   const behind = total - skipped - (isAssessed ? readyUpdated : updated);
-  const share = (members: number): string => `${members} of ${count(total, 'member')}`;
+  const share = (members: number): string => (total === 1 ? 'Its member' : `${members} of ${total} members`);
   if (unready > 0)
     return { state: 'Degraded', summary: `${share(unready)} ${unready === 1 ? 'is' : 'are'} not ready.` };
   if (behind <= 0) return undefined;

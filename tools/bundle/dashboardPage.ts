@@ -19,7 +19,7 @@ const HTML = `<!doctype html>
 <script type="module" src="/page.js"></script>
 `;
 const ICON =
-  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><path fill="#0b6bcb" d="M1 9h4v4H1zm5-3h4v7H6zm5-4h4v11h-4z"/></svg>';
+  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="#0b6bcb"/><path fill="none" stroke="#fff" stroke-width="2.2" stroke-linecap="round" stroke-linejoin="round" d="M5 9l2.5 3L5 15m5-7l3.3 4l-3.3 4m5.2-9l4.2 5l-4.2 5"/></svg>';
 
 /** Embeds the page of the dashboard. */
 export const dashboardPage: Plugin = {

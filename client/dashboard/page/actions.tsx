@@ -1,15 +1,20 @@
 import { useSignal } from '@preact/signals';
-import type { FleetPage, Offer, ReleasePage } from '../protocol.ts';
+import type { Detail, Offer } from '../protocol.ts';
 import { commandText } from '../userAction.ts';
 import { ActionDialog, filled } from './dialogs.tsx';
 import { hello, here, isLive } from './state.ts';
+
+type Page = Pick<Detail, 'offers' | 'lacks'>;
 
 /** Two actions stay in view on small screens; the others are folded. */
 export function Actions({
   page,
   compare,
+  application,
 }: {
-  page: ReleasePage | FleetPage;
+  page: Page;
+  /** Set if they are not the actions of the whole page. */
+  application?: string;
   compare?: (() => void) | undefined;
 }) {
   const asked = useSignal<Offer | undefined>(undefined);
@@ -20,7 +25,12 @@ export function Actions({
     <Action key={offer.label} offer={offer} page={page} ask={() => (asked.value = offer)} />
   );
   return (
-    <div class="actions" role="group" aria-label="Actions" id="actions" tabIndex={-1}>
+    <div
+      role="group"
+      {...(application === undefined
+        ? { class: 'actions', 'aria-label': 'Actions', id: 'actions', tabIndex: -1 }
+        : { class: 'own-actions', 'aria-label': `Actions for ${application}` })}
+    >
       {compare !== undefined && (
         <button type="button" onClick={compare}>
           What changed
@@ -28,7 +38,8 @@ export function Actions({
       )}
       {first !== undefined && button(first)}
       {hasTwo && button(second)}
-      {folded.length > 0 && (
+      {application !== undefined && folded.map(button)}
+      {application === undefined && folded.length > 0 && (
         <details>
           <summary>More</summary>
           <div>{folded.map(button)}</div>
@@ -42,7 +53,7 @@ export function Actions({
 }
 
 /** Without the right, the button says which one is missing, and the command can be copied for somebody who has it. */
-function Action({ offer, page, ask }: { offer: Offer; page: ReleasePage | FleetPage; ask: () => void }) {
+function Action({ offer, page, ask }: { offer: Offer; page: Page; ask: () => void }) {
   const hint =
     hello.value?.isReadOnly === true ? 'Started with --read-only' : page.lacks && `Needs: ${page.lacks}`;
   const isOff = hint !== undefined || !isLive.value;

@@ -6,6 +6,7 @@ import { CONSEQUENCES, isTrouble } from '../../../engine/summary/consequences.ts
 import { remedyFor } from '../../../engine/summary/remedies.ts';
 import type { ActionResult, Offer, Preview, ReleasePage } from '../protocol.ts';
 import { commandText, type UserAction } from '../userAction.ts';
+import { Moves } from './moves.tsx';
 import { Command, useAnswer } from './parts.tsx';
 import { act, changes, preview } from './server.ts';
 import { detail, hello, here } from './state.ts';
@@ -63,7 +64,7 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
   const isForced = useSignal(false);
   const result = useSignal<ActionResult | undefined>(undefined);
   const isBusy = useSignal(false);
-  const { wish, label, next, asks = [], typed, preview: compared, basis } = offer.value;
+  const { wish, label, next, asks = [], typed, preview: compared, moves, basis } = offer.value;
   const found = usePreview(wish, compared, `${generation.value} ${basis}`);
   const complete = {
     ...filled(offer.value, version.value, reason.value),
@@ -88,10 +89,14 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
   };
   const deleted = found?.deleted ?? 0;
   return (
-    <Dialog title={`${label}: ${wish.namespace}/${wish.name} on ${hello.value?.cluster ?? ''}`} close={close}>
+    <Dialog
+      title={`${label}: ${wish.application === undefined ? '' : `${wish.application} of `}${wish.namespace}/${wish.name} on ${hello.value?.cluster ?? ''}`}
+      close={close}
+    >
       <form onSubmit={(event) => void submit(event)}>
         {compared !== undefined && <Changed preview={found} />}
         <p>{next}</p>
+        {moves !== undefined && <Moves key={`${generation.value} ${basis}`} wish={wish} title={moves} />}
         {asks.includes('version') && <Field label="Version" value={version} isRequired />}
         {asks.includes('skipCanary') && (
           <Field label={`To skip the canary, type the version ${typed ?? ''}`} value={version} />

@@ -1,7 +1,7 @@
 import type { FleetPage } from '../protocol.ts';
 import { Actions } from './actions.tsx';
 import { FleetWaves, MemberLink, Members } from './members.tsx';
-import { grouped, Gone, Link, Since, State } from './parts.tsx';
+import { grouped, Gone, Link, Said, Since, State } from './parts.tsx';
 import { fleet, gone } from './state.ts';
 
 export function Fleet() {
@@ -11,19 +11,28 @@ export function Fleet() {
 }
 
 function Page({ page }: { page: FleetPage }) {
-  const { row, change, version, updated, total, troubles, then } = page;
+  const { row, set, change, version, updated, total, troubles, then } = page;
   return (
     <main>
       <nav>
         <Link to="/">Fleets</Link> › {row.namespace} › <b>{row.name}</b> {change}
         <span class="revision">
-          {grouped(updated)} of {grouped(total)} members run {version}
+          {total === 1
+            ? `Its member ${updated === 1 ? 'runs' : 'does not run'}`
+            : `${grouped(updated)} of ${grouped(total)} members run`}{' '}
+          {version}
         </span>
       </nav>
       <section class="verdict" aria-label="State">
         <State state={row.state} />
         <div>
-          <h1>{row.summary}</h1>
+          <Said as="h1" text={row.summary} />
+          {set !== undefined && (
+            <p>
+              This Fleet rolls out the <Link to={`/sets/${row.namespace}/${set}`}>set {set}</Link>, whose page
+              has all applications and their actions. Below is only the latest rollout.
+            </p>
+          )}
           {troubles.map(({ member, text }) => (
             <p key={text}>
               <MemberLink page={page} name={member} />
@@ -38,7 +47,7 @@ function Page({ page }: { page: FleetPage }) {
           </span>
         )}
       </section>
-      <Actions page={page} />
+      {page.offers.length > 0 && <Actions page={page} />}
       <section aria-label="Waves" id="waves">
         <h2>Waves</h2>
         <FleetWaves page={page} />

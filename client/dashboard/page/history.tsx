@@ -1,6 +1,6 @@
 import { OUTCOMES, versionName } from '../../text/versions.ts';
 import { type Difference, type HistoryLine, NEEDS_SECRETS, type ReleasePage } from '../protocol.ts';
-import { Since, useAnswer } from './parts.tsx';
+import { Short, Since, useAnswer } from './parts.tsx';
 import { differences } from './server.ts';
 
 type Compare = (between: NonNullable<ReleasePage['compared']>) => void;
@@ -60,8 +60,8 @@ function Entry({ line, before, difference, compare }: EntryProps) {
     <li>
       <b title={renderRef}>{number === undefined ? '–' : `#${number}`}</b>
       <span>
-        <span class={`state ${tone}`}>{word}</span>
-        <span class="cause">
+        <span class={`state ${tone}`}>{word}</span>{' '}
+        <span class="note">
           <Since time={at} /> ago
           {revision !== '' && ' · '}
           {link === undefined ? (
@@ -81,7 +81,11 @@ function Entry({ line, before, difference, compare }: EntryProps) {
           </span>
         ))}
         {message !== undefined && <span class="cause">{message}</span>}
-        {signature !== undefined && <span class="cause">{signature}</span>}
+        {signature !== undefined && (
+          <span class="cause">
+            <Short text={signature} />
+          </span>
+        )}
       </span>
       {before !== undefined && title !== undefined && difference?.before !== undefined && (
         <button

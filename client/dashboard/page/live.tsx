@@ -1,6 +1,7 @@
-import type { ReleasePage } from '../protocol.ts';
-import { Command, Fold, grouped, Since, useAnswer } from './parts.tsx';
-import { liveObjectsOf } from './server.ts';
+import { keyString, type ObjectKey } from '../../../api/object.ts';
+import type { Events, ReleasePage, Row } from '../protocol.ts';
+import { Command, Fold, grouped, Short, Since, useAnswer } from './parts.tsx';
+import { eventsOf, liveObjectsOf, yamlOf } from './server.ts';
 
 /** The objects that exist now. They are open for a person who cannot see the YAML of a version. */
 export function Live({ page }: { page: ReleasePage }) {
@@ -26,22 +27,84 @@ function List({ page: { row, history, waves } }: { page: ReleasePage }) {
       <ul class="live-objects">
         {objects.map((one) => (
           <li key={one.command}>
-            <details class="object">
-              <summary>
-                <b>
-                  {one.kind} {one.name}
-                </b>{' '}
-                <span class="note">
-                  {one.namespace !== '' && `in ${one.namespace}, `}created <Since time={one.createdAt} /> ago
-                </span>
-              </summary>
+            <Fold
+              class="object"
+              isOpen={false}
+              title={
+                <>
+                  <b>
+                    {one.kind} {one.name}
+                  </b>{' '}
+                  <span class="note">
+                    {one.namespace !== '' && `in ${one.namespace}, `}created <Since time={one.createdAt} />{' '}
+                    ago
+                  </span>
+                </>
+              }
+            >
+              <LiveObject row={row} object={one} facts={progress} />
               <Command text={one.command} />
-            </details>
+            </Fold>
           </li>
         ))}
       </ul>
       {more > 0 && <p class="note">and {grouped(more)} more</p>}
       {hidden.length > 0 && <p class="note">Your view does not include these kinds: {hidden.join(', ')}.</p>}
     </>
+  );
+}
+
+/** The events of an object and of its pods, and its YAML. @param facts the events are read again when this changes */
+export function LiveObject({
+  row: { namespace, name },
+  object,
+  facts,
+}: {
+  row: Row;
+  object: ObjectKey;
+  facts: string;
+}) {
+  const query = { namespace, name, object: keyString(object) };
+  const found = useAnswer(() => eventsOf(query), [facts]);
+  if (found === undefined) return <p class="note">Reading its events …</p>;
+  return (
+    <>
+      {'ok' in found ? (
+        <p class="note">{found.text}</p>
+      ) : (
+        <EventList name={object.name} events={found.events} />
+      )}
+      {(object.kind !== 'Secret' || object.group !== '') && (
+        <Fold title="Live YAML" isOpen={false}>
+          <Yaml query={query} name={object.name} />
+        </Fold>
+      )}
+    </>
+  );
+}
+
+function EventList({ name, events }: Events & { name: string }) {
+  if (events.length === 0) return <p class="note">It has no recent events.</p>;
+  return (
+    <ol class="events" aria-label={`Events of ${name}`}>
+      {events.map(({ at, about, reason, message, count, isWarning }) => (
+        <li key={`${about} ${reason} ${message}`}>
+          <Since time={at} />
+          <span class={isWarning ? 'state warn' : 'state'}>{reason}</span>
+          <span>
+            <span class="note">{about}:</span> <Short text={message} />
+            {count > 1 && <span class="note"> ({count} times)</span>}
+          </span>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Yaml({ query, name }: { query: Record<string, string>; name: string }) {
+  return (
+    <pre tabIndex={0} aria-label={`Live YAML of ${name}`}>
+      {useAnswer(() => yamlOf(query), [])?.text ?? 'Reading …'}
+    </pre>
   );
 }

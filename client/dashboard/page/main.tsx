@@ -25,11 +25,13 @@ import {
   release,
   route,
   routeOf,
+  set,
   trouble,
 } from './state.ts';
 import './page.css';
 import './flow.css';
-import { SetPage } from './sets.tsx';
+import './details.css';
+import { SetDetail } from './sets.tsx';
 
 function App() {
   const isHelpOpen = useSignal(false);
@@ -50,9 +52,10 @@ const ANNOUNCED_AFTER_MS = 1_000;
 /** Says the state to a screen reader once it lasts. The time until the controller reports on a change is no state to announce. */
 function Announced() {
   const said = useSignal('');
-  const { row } = detail.value ?? {};
-  const text = row === undefined ? '' : `${STATES[row.state].word}: ${row.summary}`;
-  const isUnreported = row?.kind === 'release' && row.reason === undefined;
+  const { value: page } = detail;
+  const text = page === undefined ? '' : `${STATES[page.row.state].word}: ${page.row.summary}`;
+  const isUnreported =
+    page?.type === 'release' && page.row.reason === undefined && page.row.state !== 'Failed';
   useEffect(() => {
     const timer = isUnreported ? undefined : setTimeout(() => (said.value = text), ANNOUNCED_AFTER_MS);
     return () => clearTimeout(timer);
@@ -64,7 +67,7 @@ function Announced() {
   );
 }
 
-const PAGES = { overview: Overview, release: Release, fleet: Fleet, set: SetPage };
+const PAGES = { overview: Overview, release: Release, fleet: Fleet, set: SetDetail };
 
 function Page() {
   const [error] = useErrorBoundary() as [unknown, unknown];
@@ -97,7 +100,9 @@ function Header({ help }: { help: () => void }) {
   return (
     <header>
       <Link to="/">
-        <b>{value?.cluster ?? 'Convoy'}</b>
+        <img src="/icon.svg" alt="" width={24} height={24} />
+        <b>Convoy</b>
+        {value !== undefined && <span class="cluster">{value.cluster}</span>}
       </Link>
       {value !== undefined && <span class="who">{value.user}</span>}
       <label class="find">
@@ -196,6 +201,7 @@ addEventListener('popstate', () =>
     gone.value = undefined;
     release.value = undefined;
     fleet.value = undefined;
+    set.value = undefined;
     route.value = next;
   }),
 );

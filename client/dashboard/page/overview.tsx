@@ -3,7 +3,7 @@ import { useRef, useState } from 'preact/hooks';
 import { type StateName, STATES } from '../../../engine/summary/listedState.ts';
 import type { Row as RowData } from '../protocol.ts';
 import { Lanes } from './lanes.tsx';
-import { Command, Fold, grouped, Left, Link, Since, State } from './parts.tsx';
+import { Command, Fold, grouped, Left, Link, Pods, Short, Since, State } from './parts.tsx';
 import { Sets } from './sets.tsx';
 import { find, hello, here, more, overview, rows, sets } from './state.ts';
 
@@ -122,6 +122,7 @@ function Row({ row }: { row: RowData }) {
     name,
     summary,
     cause,
+    pods,
     since,
     until,
     gateSince,
@@ -133,7 +134,7 @@ function Row({ row }: { row: RowData }) {
   const held = holds.flatMap((key) => rows.value[key] ?? []);
   return (
     <li class="row">
-      <State state={state} />
+      <State state={state} pods={pods} />
       <span class="name">
         <Link to={`/${kind}s/${namespace}/${name}`}>
           {kind === 'fleet' && 'fleet '}
@@ -147,8 +148,13 @@ function Row({ row }: { row: RowData }) {
         </span>
       </span>
       <span class="says">
-        {summary}
-        {cause !== undefined && <span class="cause">{cause}</span>}
+        <Short text={summary} />
+        <Pods pods={pods} />
+        {cause !== undefined && (
+          <span class="cause">
+            <Short text={cause} />
+          </span>
+        )}
         {editedUntil !== undefined && (
           <span class="cause">
             Emergency edit: <Left until={editedUntil} />

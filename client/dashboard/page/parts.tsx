@@ -3,17 +3,47 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { type StateName, STATES } from '../../../engine/summary/listedState.ts';
 import { span } from '../../text/span.ts';
+import type { PodCause } from '../protocol.ts';
+import { apart, shortened } from '../prose.ts';
 import { open } from './server.ts';
-import { calmNow, hello, hidden, now, route } from './state.ts';
+import { calmNow, hello, here, hidden, now, route } from './state.ts';
 
-/** A state with its sign, its word and its color, so that no color has to be known. */
-export function State({ state }: { state: StateName }) {
-  const { sign, word, tone } = STATES[state];
+/** A state with its sign, its word and its color, so that no color has to be known. Pods that fail make it trouble. */
+export function State({ state, pods }: { state: StateName; pods?: PodCause | undefined }) {
+  const { word } = STATES[state];
+  const { sign, tone } = STATES[pods?.isFailing === true ? 'Failed' : state];
   return (
     <span class={`state ${tone}`}>
       <span aria-hidden="true">{sign}</span> {word}
     </span>
   );
+}
+
+export function Pods({ pods }: { pods: PodCause | undefined }) {
+  return pods === undefined ? null : (
+    <span class={pods.isFailing ? 'cause failing' : 'cause'}>{pods.text}</span>
+  );
+}
+
+/** A line of a status. A command at its end goes into a box. */
+export function Said({ text, as: Tag = 'p' }: { text: string; as?: 'p' | 'h1' }) {
+  const { prose, command } = apart(text);
+  return (
+    <>
+      {prose !== '' && (
+        <Tag>
+          <Short text={prose} />
+        </Tag>
+      )}
+      {command !== undefined && <Command text={here(command)} />}
+    </>
+  );
+}
+
+/** A text with short digests and fingerprints. Pointing at it shows all of it. */
+export function Short({ text }: { text: string }) {
+  const short = shortened(text);
+  return short === text ? <>{text}</> : <span title={text}>{short}</span>;
 }
 
 /** A link to another page of the dashboard. */
@@ -102,14 +132,20 @@ export function Fold({
   title,
   isOpen,
   children,
+  ...look
 }: {
+  class?: string;
   title: ComponentChildren;
   isOpen: boolean;
   children: ComponentChildren;
 }) {
   const isUnfolded = useSignal(false);
   return (
-    <details open={isOpen} onToggle={({ currentTarget }) => (isUnfolded.value = currentTarget.open)}>
+    <details
+      {...look}
+      open={isOpen}
+      onToggle={({ currentTarget }) => (isUnfolded.value = currentTarget.open)}
+    >
       <summary>{title}</summary>
       {(isOpen || isUnfolded.value) && children}
     </details>

@@ -1,16 +1,16 @@
 import { useSignal } from '@preact/signals';
 import { isTrouble } from '../../../engine/summary/consequences.ts';
-import type { EditLine, Membership, ReleasePage, TroubledObject } from '../protocol.ts';
+import type { EditLine, Membership, ReleasePage, Row, TroubledObject } from '../protocol.ts';
 import { Actions } from './actions.tsx';
 import { Changes, ReasonDialog } from './dialogs.tsx';
 import { History } from './history.tsx';
-import { Command, Gone, Left, Link, Since, State, useAnswer } from './parts.tsx';
+import { Command, Gone, Left, Link, Said, Short, Since, State, useAnswer } from './parts.tsx';
 import { objectsOf } from './server.ts';
 import { gone, release } from './state.ts';
 import { Waves } from './waves.tsx';
 import { versionName } from '../../text/versions.ts';
 import { sentence } from '../../../api/text.ts';
-import { Live } from './live.tsx';
+import { Live, LiveObject } from './live.tsx';
 
 export function Release() {
   if (gone.value !== undefined) return <Gone name={gone.value} />;
@@ -27,6 +27,7 @@ function Page({ page }: { page: ReleasePage }) {
     row.cause?.startsWith(`${kind} ${name}: `) === true;
   const first = objects.find(isCause);
   const cluster = row.place?.cluster ?? '';
+  const podLine = first?.pods[0] ?? row.pods?.text;
   const lastLine = first?.logs.at(-1);
   return (
     <main>
@@ -46,16 +47,26 @@ function Page({ page }: { page: ReleasePage }) {
         )}
       </nav>
       <section class="verdict" aria-label="State">
-        <State state={row.state} />
+        <State state={row.state} pods={row.pods} />
         <div>
-          <h1>{row.summary}</h1>
+          <Said as="h1" text={row.summary} />
           {causes.map((line) => (
-            <p key={line}>{line}</p>
+            <Said key={line} text={line} />
           ))}
-          {row.cause !== undefined && <p>{row.cause}</p>}
-          {first?.pods[0] !== undefined && <p>{first.pods[0]}</p>}
+          {row.cause !== undefined && <Said text={row.cause} />}
+          {podLine !== undefined && <Said text={podLine} />}
           {lastLine !== undefined && <pre class="last">{lastLine}</pre>}
-          {page.signature !== undefined && <p class="note">{sentence(page.signature)}</p>}
+          {page.signature !== undefined && (
+            <p class="note">
+              <Short text={sentence(page.signature)} />
+            </p>
+          )}
+          {member?.set !== undefined && row.state === 'Failed' && (
+            <p>
+              Go back or resume on the page of the{' '}
+              <Link to={`/sets/${member.namespace}/${member.set}`}>set {member.set}</Link>.
+            </p>
+          )}
           {row.until !== undefined && (
             <p>
               <Left until={row.until} since={row.gateSince} /> <span class="then">then: {then}</span>
@@ -79,7 +90,7 @@ function Page({ page }: { page: ReleasePage }) {
         <section aria-label="Objects that are not healthy" id="objects">
           <h2>Not healthy</h2>
           {objects.map((object) => (
-            <Troubled key={`${object.kind}/${object.namespace}/${object.name}`} object={object} />
+            <Troubled key={`${object.kind}/${object.namespace}/${object.name}`} row={row} object={object} />
           ))}
         </section>
       )}
@@ -121,7 +132,7 @@ function Edits({ edits }: { edits: EditLine[] }) {
 }
 
 function Member({ member }: { member: Membership }) {
-  const { namespace, name, running, wanted, place, signals, failing } = member;
+  const { namespace, name, set, running, wanted, place, signals, failing } = member;
   return (
     <section aria-label="Fleet" class="membership">
       <h2>Fleet</h2>
@@ -130,8 +141,14 @@ function Member({ member }: { member: Membership }) {
         <Link to={`/fleets/${namespace}/${name}`}>
           fleet {namespace}/{name}
         </Link>
-        {place !== undefined && ` (${place})`}. It runs {running ?? 'a version that is not known yet'}
-        {running !== wanted && `; the Fleet has ${wanted}`}. To go back, use the Fleet.
+        {place !== undefined && ` (${place})`}.{' '}
+        {set === undefined ? (
+          `It runs ${running ?? 'a version that is not known yet'}${running === wanted ? '' : `; the Fleet has ${wanted}`}. To go back, use the Fleet.`
+        ) : (
+          <>
+            To go back, use <Link to={`/sets/${namespace}/${set}`}>its set</Link>.
+          </>
+        )}
       </p>
       {failing.map((line) => (
         <p key={line}>
@@ -143,10 +160,11 @@ function Member({ member }: { member: Membership }) {
   );
 }
 
-function Troubled({ object }: { object: TroubledObject }) {
+function Troubled({ row, object }: { row: Row; object: TroubledObject }) {
   const { kind, namespace, name, wave, message, pods, logs, command } = object;
+  const isOpen = useSignal(false);
   return (
-    <details class="object">
+    <details class="object" onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
       <summary>
         <b>
           {kind} {name}
@@ -165,6 +183,7 @@ function Troubled({ object }: { object: TroubledObject }) {
           {logs.join('\n')}
         </pre>
       )}
+      {isOpen.value && <LiveObject row={row} object={object} facts={[message, ...pods].join()} />}
       <Command text={command} />
     </details>
   );

@@ -6,8 +6,10 @@ import {
   SHARED_HEADER,
   TOKEN_HEADER,
   type Difference,
+  type Events,
   type LiveObjects,
   type Message,
+  type Moves,
   type Pods,
   type Preview,
 } from '../protocol.ts';
@@ -141,6 +143,19 @@ export async function podsOf(query: Record<string, string>): Promise<Pods> {
 
 export async function liveObjectsOf(query: Record<string, string>): Promise<LiveObjects | ActionResult> {
   return await ask<LiveObjects>('/api/live', query);
+}
+
+export async function eventsOf(query: Record<string, string>): Promise<Events | ActionResult> {
+  return await ask<Events>('/api/events', query);
+}
+
+/** One object as it is on the cluster. */
+export async function yamlOf(query: Record<string, string>): Promise<ActionResult> {
+  return await ask('/api/yaml', query);
+}
+
+export async function movesOf(query: Record<string, string>): Promise<Moves | ActionResult> {
+  return await ask<Moves>('/api/moves', query);
 }
 
 /** The objects of a version of the history. */

@@ -1,15 +1,18 @@
-import type { ApplicationLine, SetGrid } from '../protocol.ts';
-import { Command, Fold, Gone, Link, State } from './parts.tsx';
-import { gone, here, route, sets } from './state.ts';
+import { sentence } from '../../../api/text.ts';
+import type { StateName } from '../../../engine/summary/listedState.ts';
+import type { ApplicationLine, SetGrid, SetPage } from '../protocol.ts';
+import { Actions } from './actions.tsx';
+import { Command, Fold, Gone, Link, Pods, Said, Short, State } from './parts.tsx';
+import { gone, here, set, sets } from './state.ts';
 
 /** Each ReleaseSet as a grid. One that is not ready is open. */
 export function Sets() {
-  return sets.value.map((set) => (
-    <div class="rows" key={`${set.namespace}/${set.name}`}>
-      <Fold title={<Title set={set} />} isOpen={!set.isReady}>
-        <Grid set={set} />
+  return sets.value.map((one) => (
+    <div class="rows" key={`${one.namespace}/${one.name}`}>
+      <Fold title={<Title grid={one} />} isOpen={!one.isReady}>
+        <Grid grid={one} />
         <p class="more">
-          <Link to={`/sets/${set.namespace}/${set.name}`}>Open the set {set.name}</Link>
+          <Link to={`/sets/${one.namespace}/${one.name}`}>Open the set {one.name}</Link>
         </p>
       </Fold>
     </div>
@@ -17,81 +20,100 @@ export function Sets() {
 }
 
 /** One set: what it waits for, its applications, and its grid. */
-export function SetPage() {
+export function SetDetail() {
   if (gone.value !== undefined) return <Gone name={gone.value} />;
-  const at = route.value;
-  const set = sets.value.find(
-    (one) => 'name' in at && one.namespace === at.namespace && one.name === at.name,
-  );
-  if (set === undefined) return <p class="empty">Reading the set …</p>;
-  const { namespace, name, isReady, hasFailed, summary, reasons, applications } = set;
+  const { value: page } = set;
+  if (page === undefined) return <p class="empty">Reading the set …</p>;
+  const { row, hasFleet, reasons, applications } = page;
+  const { namespace, name } = row;
+  const ofRollout = page.offers.filter(({ wish }) => wish.application === undefined);
   return (
     <main>
       <nav>
         <Link to="/">Sets</Link> › {namespace} › <b>{name}</b>
+        {hasFleet && (
+          <span class="revision">
+            <Link to={`/fleets/${namespace}/${name}`}>Its Fleet</Link> has the waves, and who did what
+          </span>
+        )}
       </nav>
       <section class="verdict" aria-label="State">
-        <State state={hasFailed ? 'Failed' : isReady ? 'Applied' : 'Waiting'} />
+        <State state={row.state} />
         <div>
-          <h1>{summary}</h1>
-          {reasons.map((line) =>
-            line.startsWith('kubectl ') ? <Command key={line} text={here(line)} /> : <p key={line}>{line}</p>,
-          )}
+          <Said as="h1" text={row.summary} />
+          {reasons.map((line) => (
+            <Said key={line} text={line} />
+          ))}
         </div>
       </section>
+      {ofRollout.length > 0 && <Actions page={{ ...page, offers: ofRollout }} />}
       {applications.length > 0 && (
         <section aria-label="Applications">
           <h2>Applications</h2>
           <ol class="applications">
             {applications.map((one) => (
-              <Application key={one.name} line={one} />
+              <Application key={one.name} page={page} line={one} />
             ))}
           </ol>
         </section>
       )}
       <section aria-label="Releases">
         <h2>Releases</h2>
-        <Grid set={set} />
+        <Grid grid={row} />
       </section>
     </main>
   );
 }
 
-const TONES = { Proven: 'good', RollingOut: 'warn', Waiting: 'warn', Failed: 'bad', Stopped: 'bad' } as const;
+const LOOKS: Readonly<Record<ApplicationLine['state'], StateName | undefined>> = {
+  Proven: undefined,
+  RollingOut: 'Updating',
+  Waiting: 'Waiting',
+  Failed: 'Failed',
+  Stopped: 'Stopped',
+};
 
-function Application({
-  line: { name, state, updated, releases, message, advice },
-}: {
-  line: ApplicationLine;
-}) {
+function Application({ page, line }: { page: SetPage; line: ApplicationLine }) {
+  const { name, state, updated, releases, release, pods, message, advice } = line;
+  const offers = page.offers.filter(({ wish }) => wish.application === name);
+  const look = LOOKS[state];
   return (
     <li>
-      <p>
-        <b>{name}</b> <span class={`state ${TONES[state]}`}>{state}</span>{' '}
-        <span class="note">
-          {updated} of {releases} updated
-        </span>
-      </p>
-      {message !== '' && <p>{message}</p>}
-      {advice !== undefined && <p class="note">{advice.text}</p>}
-      {advice?.commands.map((command) => (
-        <Command key={command} text={here(command)} />
-      ))}
+      {look === undefined ? <span class="state good">✓ Proven</span> : <State state={look} />}
+      <div>
+        <p>
+          <b>{name}</b>{' '}
+          <span class="note">
+            {updated} of {releases} updated
+          </span>
+        </p>
+        {message !== '' && <Said text={sentence(message)} />}
+        {release !== undefined && (
+          <p>
+            <Link to={`/releases/${page.row.namespace}/${release}`}>Open {release}</Link> <Pods pods={pods} />
+          </p>
+        )}
+        {advice !== undefined && <p class="note">{advice.text}</p>}
+        {advice?.commands.map((command) => (
+          <Command key={command} text={here(command)} />
+        ))}
+        <Actions page={{ ...page, offers }} application={name} />
+      </div>
     </li>
   );
 }
 
-function Title({ set: { namespace, name, summary, hasFailed } }: { set: SetGrid }) {
+function Title({ grid: { namespace, name, summary, cause, state } }: { grid: SetGrid }) {
   return (
     <>
-      {hasFailed && <State state="Failed" />} set {namespace}/{name}: {summary}
+      <State state={state} /> set {namespace}/{name}: <Short text={cause ?? summary} />
     </>
   );
 }
 
-function Grid({ set: { namespace, name: set, corner, columns, rows, more } }: { set: SetGrid }) {
+function Grid({ grid: { namespace, name: ofSet, corner, columns, rows, more } }: { grid: SetGrid }) {
   return (
-    <table class="set" aria-label={`Releases of the set ${set}`}>
+    <table class="set" aria-label={`Releases of the set ${ofSet}`}>
       {more > 0 && <caption>{more} rows or columns that need less attention are not shown.</caption>}
       <thead>
         <tr>
@@ -110,9 +132,10 @@ function Grid({ set: { namespace, name: set, corner, columns, rows, more } }: { 
               <td key={index}>
                 {cell !== null && (
                   <>
-                    <State state={cell.state} />{' '}
+                    <State state={cell.state} pods={cell.pods} />{' '}
                     <Link to={`/releases/${namespace}/${cell.name}`}>{cell.version || cell.name}</Link>
                     {cell.count > 1 && ` and ${cell.count - 1} more`}
+                    {cell.pods?.isFailing === true && <Pods pods={cell.pods} />}
                   </>
                 )}
               </td>

@@ -9,6 +9,7 @@ import type {
   Row,
   Trouble,
   SetGrid,
+  SetPage,
 } from '../protocol.ts';
 import { withFlags } from '../userAction.ts';
 
@@ -32,8 +33,9 @@ export const controller = signal<Controller | undefined>(undefined);
 export const hidden = signal<string[]>([]);
 export const release = signal<ReleasePage | undefined>(undefined);
 export const fleet = signal<FleetPage | undefined>(undefined);
+export const set = signal<SetPage | undefined>(undefined);
 /** The page that is open, if it is not the list. */
-export const detail = computed(() => (route.value.page === 'fleet' ? fleet.value : release.value));
+export const detail = computed(() => ({ overview: release, release, fleet, set })[route.value.page].value);
 export const gone = signal<string | undefined>(undefined);
 export const sets = signal<SetGrid[]>([]);
 export const overview = signal<Overview | undefined>(undefined);
@@ -107,8 +109,11 @@ export function receive(message: Message): void {
       overview.value = message;
       break;
     case 'sets':
-      gone.value = undefined;
       sets.value = message.sets;
+      break;
+    case 'set':
+      gone.value = undefined;
+      set.value = message;
       break;
     case 'release':
       gone.value = undefined;

@@ -94,7 +94,7 @@ test('After the command has stopped, the last data is grey and the actions are o
   const page = await pages.open((await dashboardOf(running)).url);
   const color = () => page.evaluate('getComputedStyle(document.querySelector(".state")).color');
   await page.getByRole('heading', { name: 'Everything is applied.' }).waitFor();
-  expect(await color()).toBe('rgb(11, 107, 203)');
+  expect(await color()).toBe('rgb(10, 74, 140)');
   running.interrupt();
   await page.getByText('○ not live').waitFor();
   expect(await color()).toBe('rgb(92, 100, 112)');

@@ -67,7 +67,10 @@ test('Each route answers the own team, and gives nothing to a stranger or anothe
       expect(await ask(route, headers), route).toMatch(/^403 Only the page/);
     const done = route.startsWith('GET') ? OF_SHOP : '"ok":true';
     expect(await ask(route, await as('bank')), route).not.toContain(done);
-    expect(await ask(route, own), route).toContain(done);
+    // That route is about a set, and this team has only a Release.
+    expect(await ask(route, own), route).toContain(
+      route === 'GET /api/moves' ? 'The set does not exist' : done,
+    );
     expect(await ask(route, own, { name: '../secrets\n' }), route).toMatch(/^400 |"ok":false/);
   }
   const listOf = async (group: string) => await ask('GET /api/stream', await as(group), { page: 'overview' });

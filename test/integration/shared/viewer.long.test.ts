@@ -66,7 +66,7 @@ test('A viewer gets the commits, the live objects and the grid, and no advice to
   onTestFinished(dashboard.stop);
   const { cookie } = await dashboard.headersOf({ name: 'audit@example.com', groups: ['audit'] });
   const page = await pages.open(`${dashboard.url}/sets/${namespace}/sites`, { extraHTTPHeaders: { cookie } });
-  await page.getByText('fleet resume sites --application web').waitFor();
+  await page.getByRole('button', { name: /^Resume.*Needs: create fleetactions/ }).waitFor();
   expect(await barriersOf(page)).toEqual([]);
 
   await page

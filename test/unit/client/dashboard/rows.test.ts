@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { releaseRow } from '../../../../client/dashboard/rows.ts';
+import { listedStateNow } from '../../../../client/dashboard/states.ts';
 import { condition, NOW, release } from '../../plugin/release.ts';
 
 const DRIFT = 'Drifted: apps/Deployment web in apps (changed) – a sync request corrects this';
@@ -11,5 +12,6 @@ test.each([
   const conditions = (['Applied', 'Ready'] as const).map((type) =>
     condition(type, 'True', 'Applied', message),
   );
-  expect(releaseRow(release({ conditions }), undefined, NOW).cause).toBe(cause);
+  const ready = release({ conditions });
+  expect(releaseRow(ready, { listed: listedStateNow(ready) }, NOW).cause).toBe(cause);
 });

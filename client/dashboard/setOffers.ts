@@ -1,0 +1,67 @@
+// The actions for the Fleet of a set. Each dialog lists the Releases that the action is about, by application.
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
+import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
+import { deletionOf } from '../../engine/sets/record.ts';
+import { printable } from '../text/text.ts';
+import { type Draft, fleetOffers, offerOf } from './offers.ts';
+import type { Offer } from './protocol.ts';
+import type { Verb } from './userAction.ts';
+
+const ONWARD = 'These Releases change, each in its wave:';
+const LEFT = 'These Releases are not updated yet, and stay as they are:';
+const OF_ROLLOUT: Partial<Record<Verb, string>> = {
+  'fleet approve': ONWARD,
+  'fleet resume': ONWARD,
+  'fleet pause': LEFT,
+  'fleet abort': LEFT,
+};
+
+/** Only those that let the whole rollout go on, or halt it. Versions are chosen for one application. */
+export function rolloutOffers(fleet: Fleet, rollout: FleetRollout | undefined): Offer[] {
+  return fleetOffers(fleet, rollout, []).flatMap((offer) => {
+    const moves = OF_ROLLOUT[offer.wish.verb];
+    return moves === undefined ? [] : { ...offer, moves };
+  });
+}
+
+function applicationOffers(set: ReleaseSet, fleet: Fleet, row: ApplicationRow): Offer[] {
+  const { name: application, state, isHeld = false, hasHotfix = false } = row;
+  const name = printable(application);
+  const isOnItsWay = state === 'RollingOut' || state === 'Waiting';
+  const hasBegun = isOnItsWay && !application.startsWith(deletionOf(''));
+  const version = row.lastGood ?? (hasBegun && row.updated > 0 ? fleet.status?.currentVersion : undefined);
+  const back = (to: string): Draft => ({
+    wish: { verb: 'fleet set-version', version: to, expedite: true, application },
+    label: 'Go back',
+    next: `${name} goes back to its earlier content at once. Its latest change is held until you resume it. Other applications stay as they are.`,
+    moves: 'These Releases change:',
+  });
+  const resume: Draft = {
+    wish: { verb: 'fleet resume', application },
+    label: 'Resume',
+    next: `The set reads its source again. Then it rolls out the latest content of ${name}, from its first wave on.`,
+    moves: ONWARD,
+  };
+  const now: Draft = {
+    wish: { verb: 'fleet expedite', application },
+    label: 'Update now',
+    next: `The set reads its source again. Once the canary has passed, the other Releases of ${name} are updated at once.`,
+    moves: 'These Releases change:',
+  };
+  return [
+    ...(version === undefined ? [] : [back(version)]),
+    ...(isHeld ? [resume] : []),
+    ...(isOnItsWay || hasHotfix ? [now] : []),
+  ].map((draft) => offerOf({ ...draft, asks: ['reason'] }, fleet.metadata, [state, set.status?.generated]));
+}
+
+/** All that the pages of a Fleet and of its set offer. */
+export function setOffers(
+  set: ReleaseSet | undefined,
+  fleet: Fleet,
+  rollout: FleetRollout | undefined,
+): Offer[] {
+  const own = set?.status?.applications?.flatMap((row) => applicationOffers(set, fleet, row)) ?? [];
+  return [...rolloutOffers(fleet, rollout), ...own];
+}
