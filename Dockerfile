@@ -27,6 +27,6 @@ COPY --from=content /image/system /
 COPY --from=content /image/runtime /
 COPY --from=content /image/convoy /
 # A test compares these three lines with CONTAINER_CONFIG.
-ENV PATH=/usr/bin HOME=/tmp MALLOC_ARENA_MAX=2 SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt
+ENV PATH=/usr/bin HOME=/tmp MALLOC_ARENA_MAX=2 MALLOC_MMAP_THRESHOLD_=32768 SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt
 WORKDIR /convoy
 USER 65532:65532

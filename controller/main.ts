@@ -1,6 +1,7 @@
 import { KubeClient } from '../kube/client.ts';
 import { connect, loadConfig } from '../kube/config/config.ts';
 import { main } from '../runtime/program/main.ts';
+import { compactAtRest } from '../runtime/program/restingMemory.ts';
 import { containerLimitMiB, containerMemory } from '../runtime/sandbox/memoryGuard.ts';
 import { fitted } from '../source/programs/budget.ts';
 import { createLog } from '../runtime/program/log.ts';
@@ -22,6 +23,7 @@ const LEASE_CONNECTIONS = 2;
 
 /** Runs the controller until SIGTERM or SIGINT, then shuts down gracefully. */
 async function run(options: Options, signal: AbortSignal): Promise<void> {
+  compactAtRest();
   const meter = new Meter();
   const metrics = createMetrics(meter, { fleetMembers: options.fleetMemberMetrics });
   const budget = fitted(options.renderBudget, containerLimitMiB());

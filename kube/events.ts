@@ -172,8 +172,11 @@ export class EventRecorder {
     if (this.#queue.length >= this.#options.maxQueued) return;
     // Many normal events must not use up what a warning needs.
     if (!this.#budget.take(`${input.type} ${objectKey(input.regarding)}`, now)) return;
+    const { apiVersion, kind } = input.regarding;
+    const { annotations: _a, labels: _l, managedFields: _m, ...metadata } = input.regarding.metadata;
     const series = {
-      input,
+      // A series lasts, and would keep each version of the whole object in memory.
+      input: { ...input, regarding: { apiVersion, kind, metadata } },
       count: 1,
       sentCount: 0,
       first: now,

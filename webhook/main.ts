@@ -3,6 +3,7 @@ import { KubeClient } from '../kube/client.ts';
 import { connect, loadConfig } from '../kube/config/config.ts';
 import packageJson from '../package.json' with { type: 'json' };
 import { main } from '../runtime/program/main.ts';
+import { compactAtRest } from '../runtime/program/restingMemory.ts';
 import { createLog, type Log } from '../runtime/program/log.ts';
 import { createMetrics, type Metrics } from './base/metrics.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';
@@ -15,6 +16,7 @@ const DEFAULT_NAMESPACE = 'convoy-system';
 
 /** Runs the webhook until SIGTERM or SIGINT, then finishes the open requests. */
 async function run(options: Options, signal: AbortSignal): Promise<void> {
+  compactAtRest();
   const log = createLog(options.logLevel, ['key', 'object', 'oldObject']);
 
   const { kubeconfig, context } = options;

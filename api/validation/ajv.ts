@@ -1,10 +1,14 @@
-import { Ajv, type SchemaValidateFunction, type ValidateFunction } from 'ajv';
+import { Ajv, type ErrorObject, type SchemaValidateFunction, type ValidateFunction } from 'ajv';
 import { kindSchema } from '../crd.ts';
 import type { ConvoyKind } from '../group.ts';
 import { KINDS } from '../kinds.ts';
 import { INT_OR_STRING, type KeywordRule, OWN_KEYWORDS, RULES_KEYWORD } from '../schema.ts';
 
 type Json = Record<string, unknown>;
+interface Schema extends Json {
+  properties?: Record<string, Schema>;
+  items?: Schema;
+}
 
 const PRESERVE = 'x-kubernetes-preserve-unknown-fields';
 const KEYS_KEYWORD = 'x-kubernetes-list-map-keys';
@@ -14,7 +18,7 @@ const RFC3339 = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?(Z|[+-]\d{2}:\d{2})
 const QUICK_START = { meta: false, validateSchema: false, code: { optimize: false } } as const;
 
 /** Metadata fields that are accepted here; the API server validates their values itself. */
-const metadata: Json = {
+const metadata: Schema = {
   type: 'object',
   additionalProperties: false,
   properties: {
@@ -40,33 +44,75 @@ const metadata: Json = {
   },
 };
 
+/** Returns the errors of an object. */
+export type Validator = (object: unknown) => ErrorObject[];
+
+/** The validator of one kind, from its CRD schema: unknown fields are errors, and CEL rules run as TypeScript checks. */
+export function validatorOf(kind: ConvoyKind): Validator {
+  const schema = kindSchema(KINDS[kind]) as Schema;
+  const whole = pieceOf({ ...schema, properties: { ...schema.properties, metadata } });
+  return (object) => {
+    const errors: ErrorObject[] = [];
+    whole(object, '', errors);
+    return errors;
+  };
+}
+
+type Piece = (value: unknown, pointer: string, errors: ErrorObject[]) => void;
+
 /**
- * Compiles the validator of one kind from its CRD schema: unknown fields are errors, and CEL rules run as TypeScript
- * checks.
- * @param only the only objects that it gets: fields that they lack are not compiled
+ * Each object of a schema is compiled by itself, when the first value has it. One function for all of a Release would take 10 MiB, and
+ * V8 would take 120 MiB more to optimize it.
  */
-export function compile(kind: ConvoyKind, only?: readonly unknown[]): ValidateFunction {
-  const ajv = new Ajv({
+function pieceOf(schema: Schema): Piece {
+  let compiled: { check: ValidateFunction; fields: [string, Piece][]; items: Piece | undefined } | undefined;
+  return (value, pointer, errors) => {
+    const { check, fields, items } = (compiled ??= {
+      check: (ajv ??= createAjv()).compile(shallow(schema)),
+      fields: Object.entries(schema.properties ?? {}).flatMap(([name, field]) =>
+        hasObjects(field) ? [[name, pieceOf(field)]] : [],
+      ),
+      items: schema.items !== undefined && hasObjects(schema.items) ? pieceOf(schema.items) : undefined,
+    });
+    if (!check(value))
+      for (const error of check.errors ?? [])
+        errors.push({ ...error, instancePath: pointer + error.instancePath });
+    if (Array.isArray(value))
+      for (const [index, item] of value.entries()) items?.(item, `${pointer}/${index}`, errors);
+    else if (typeof value === 'object' && value !== null)
+      for (const [name, piece] of fields) {
+        const field = (value as Json)[name];
+        if (field !== undefined) piece(field, `${pointer}/${name}`, errors);
+      }
+  };
+}
+
+function hasObjects({ properties, items }: Schema): boolean {
+  return properties !== undefined || (items !== undefined && hasObjects(items));
+}
+
+let ajv: Ajv | undefined;
+
+function createAjv(): Ajv {
+  const created = new Ajv({
     allErrors: true,
     verbose: true,
     strict: true,
     allowUnionTypes: true,
     ...QUICK_START,
   });
-  ajv.addFormat('date-time', (text) => RFC3339.test(text) && !Number.isNaN(Date.parse(text)));
+  created.addFormat('date-time', (text) => RFC3339.test(text) && !Number.isNaN(Date.parse(text)));
   // Accepts every value: the schema has `minimum` and `maximum` next to the format.
-  for (const format of ['int32', 'int64']) ajv.addFormat(format, true);
-  ajv.addVocabulary([
+  for (const format of ['int32', 'int64']) created.addFormat(format, true);
+  created.addVocabulary([
     ...Object.values(OWN_KEYWORDS),
     PRESERVE,
     'x-kubernetes-list-type',
     'x-kubernetes-map-type',
   ]);
-  ajv.addKeyword({ keyword: RULES_KEYWORD, type: ['object', 'array', 'string'], validate: checkRules });
-  ajv.addKeyword({ keyword: KEYS_KEYWORD, type: 'array', validate: checkKeys });
-  const whole = kindSchema(KINDS[kind]);
-  const schema = closed(only === undefined ? whole : neededFor(whole, only)) as { properties: Json };
-  return ajv.compile({ ...schema, properties: { ...schema.properties, metadata } });
+  created.addKeyword({ keyword: RULES_KEYWORD, type: ['object', 'array', 'string'], validate: checkRules });
+  created.addKeyword({ keyword: KEYS_KEYWORD, type: 'array', validate: checkKeys });
+  return created;
 }
 
 const checkRules: SchemaValidateFunction = (rules: readonly KeywordRule[], data: unknown, schema?: Json) => {
@@ -88,40 +134,19 @@ const checkKeys: SchemaValidateFunction = (keys: readonly string[], items: reado
   return duplicates.length === 0;
 };
 
-/** The names of the other fields stay, for suggestions. */
-function neededFor(schema: unknown, values: readonly unknown[]): unknown {
-  if (values.length === 0) return {};
-  const { properties, items, ...own } = schema as { properties?: Json; items?: unknown };
-  const fieldOf = (name: string): unknown[] =>
-    values.flatMap((value) => (Object.hasOwn(Object(value) as object, name) ? [(value as Json)[name]] : []));
-  const fields = Object.entries(properties ?? {}).map(([name, field]) => [
-    name,
-    neededFor(field, fieldOf(name)),
-  ]);
+/**
+ * Leaves out the objects inside, and disallows unknown fields: the API server drops or rejects them, but ajv accepts them by default.
+ */
+function shallow({ properties, items, ...own }: Schema): Json {
+  const inner = (schema: Schema): Json => (hasObjects(schema) ? {} : shallow(schema));
+  const fields = Object.entries(properties ?? {}).map(([name, field]) => [name, inner(field)]);
   return {
-    ...own,
-    ...(items !== undefined && { items: neededFor(items, values.filter(Array.isArray).flat()) }),
-    ...(properties && { properties: Object.fromEntries(fields) as Json }),
-  };
-}
-
-/** Disallows unknown fields at every level: the API server drops or rejects them, but ajv accepts them by default. */
-function closed(schema: unknown): unknown {
-  if (Array.isArray(schema)) return schema;
-  if (typeof schema !== 'object' || schema === null) return schema;
-  const { properties, items, ...own } = schema as { properties?: Json; items?: unknown } & Json;
-  const others = 'type' in own ? own : typed(own);
-  return {
-    ...others,
-    ...(items === undefined ? {} : { items: closed(items) }),
-    ...(properties === undefined
-      ? {}
-      : {
-          additionalProperties: false,
-          properties: Object.fromEntries(
-            Object.entries(properties).map(([name, field]) => [name, closed(field)]),
-          ),
-        }),
+    ...('type' in own ? own : typed(own)),
+    ...(items !== undefined && { items: inner(items) }),
+    ...(properties !== undefined && {
+      additionalProperties: false,
+      properties: Object.fromEntries(fields) as Json,
+    }),
   };
 }
 

@@ -1,11 +1,11 @@
-import type { ValidateFunction } from 'ajv';
+import type { Validator } from './ajv.ts';
 import { closest } from '../text.ts';
 import { API_VERSION, type ConvoyKind, RESOURCES } from '../group.ts';
 import { type FieldError, problemOf, readable } from './problem.ts';
 
 export type { FieldError } from './problem.ts';
 
-const compiled = new Map<ConvoyKind, Promise<ValidateFunction>>();
+const compiled = new Map<ConvoyKind, Promise<Validator>>();
 
 /**
  * Validates an object of a Convoy kind against its full schema: types, limits, unknown fields and all rules except
@@ -13,29 +13,10 @@ const compiled = new Map<ConvoyKind, Promise<ValidateFunction>>();
  * @returns all errors, sorted by path; empty if the object is valid
  */
 export async function validate(object: unknown): Promise<FieldError[]> {
-  return await errorsOf(object, validator);
-}
-
-/** The same if no other objects follow: it is faster to compile only what this one needs. */
-export async function validateOnce(object: unknown): Promise<FieldError[]> {
-  return await errorsOf(object, async (kind) => (await import('./ajv.ts')).compile(kind, [object]));
-}
-
-/** The same for many objects of one kind. After thousands of calls, V8 would take 120 MiB to optimize the whole validator. */
-export function validatorFor(objects: readonly unknown[]): typeof validate {
-  let compiling: Promise<ValidateFunction> | undefined;
-  return (object) =>
-    errorsOf(
-      object,
-      (kind) => (compiling ??= import('./ajv.ts').then(({ compile }) => compile(kind, objects))),
-    );
-}
-
-async function errorsOf(object: unknown, validatorOf: typeof validator): Promise<FieldError[]> {
   const identity = identify(object);
   if ('problem' in identity) return [identity.problem];
-  const check = await validatorOf(identity.kind);
-  return check(object) ? [] : readable((check.errors ?? []).map(problemOf));
+  const errorsOf = await validator(identity.kind);
+  return readable(errorsOf(object).map(problemOf));
 }
 
 function identify(object: unknown): { kind: ConvoyKind } | { problem: FieldError } {
@@ -53,6 +34,8 @@ function identify(object: unknown): { kind: ConvoyKind } | { problem: FieldError
   return { problem: { path: 'kind', message: `must be one of ${kinds.join(', ')}${hint}` } };
 }
 
-function validator(kind: ConvoyKind): Promise<ValidateFunction> {
-  return compiled.getOrInsertComputed(kind, () => import('./ajv.ts').then(({ compile }) => compile(kind)));
+function validator(kind: ConvoyKind): Promise<Validator> {
+  return compiled.getOrInsertComputed(kind, () =>
+    import('./ajv.ts').then(({ validatorOf }) => validatorOf(kind)),
+  );
 }

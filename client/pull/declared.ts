@@ -4,7 +4,6 @@ import { API_VERSION, RESOURCES } from '../../api/group.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import { type validate, validateOnce, validatorFor } from '../../api/validation/validate.ts';
 import { reviewSchema } from '../../engine/admission/review.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
@@ -61,8 +60,6 @@ type Walked = Found & { outcomes: Outcome[] };
 interface Walk extends Surroundings {
   side: Side;
   clusters: readonly Cluster[];
-  /** Checks the Releases that came from the same place. */
-  check: typeof validate;
 }
 
 /** Parents of parents. */
@@ -71,10 +68,9 @@ const MAX_DEPTH = 8;
 /** The Releases in the files of each commit, and those that its sets, charts and overlays make. */
 export async function declarationsOf(around: Surroundings): Promise<Record<Side, Declarations>> {
   const [before, after] = await Promise.all([filesOf('base', around), filesOf('head', around)]);
-  const check = checkOf([...before.found, ...after.found]);
   const [base, head] = await Promise.all([
-    walked(before, { ...around, side: 'base', check }),
-    walked(after, { ...around, side: 'head', check }),
+    walked(before, { ...around, side: 'base' }),
+    walked(after, { ...around, side: 'head' }),
   ]);
   const used = (all: readonly Walked[]): Set<string> =>
     new Set([
@@ -144,11 +140,6 @@ export function nameOf(object: KubeObject): string {
   return `${object.kind} ${storeKey(object)}`;
 }
 
-function checkOf(all: readonly Found[]): typeof validate {
-  const check = validatorFor(all.flatMap(({ object }) => (object.kind === 'Release' ? object : [])));
-  return (object) => ((object as KubeObject).kind === 'Release' ? check(object) : validateOnce(object));
-}
-
 /** Leaves out the objects of files that another object renders. Of two that render each other, one stays. */
 function withoutRendered(all: readonly Walked[]): Outcome[] {
   const readers = Map.groupBy(
@@ -169,8 +160,7 @@ async function outcomesOf(
   const [name, key] = [nameOf(object), storeKey(object)];
   if (creators.includes(name) || creators.length > MAX_DEPTH) return [];
   const below = async (made: readonly Parameters<typeof outcomesOf>[0][]): Promise<Outcome[]> => {
-    const next = { ...walk, check: checkOf(made) };
-    return (await Promise.all(made.map((one) => outcomesOf(one, [...creators, name], next)))).flat();
+    return (await Promise.all(made.map((one) => outcomesOf(one, [...creators, name], walk)))).flat();
   };
   if (object.kind === 'ReleaseSet') {
     try {
@@ -183,7 +173,7 @@ async function outcomesOf(
     }
   }
   if (object.kind !== 'Release' && Object.hasOwn(RESOURCES, object.kind)) return [{ other: object }];
-  const { problems } = await reviewSchema(object, walk.check);
+  const { problems } = await reviewSchema(object);
   if (problems.length > 0)
     return (await isPatch(file, walk))
       ? []

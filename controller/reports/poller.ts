@@ -1,6 +1,6 @@
 import { setTimeout as elapse } from 'node:timers/promises';
 import pLimit from 'p-limit';
-import { Agent, request } from 'undici';
+import { Agent } from 'undici';
 import type { KubeClient, PodPort } from '../../kube/client.ts';
 import { Budget } from '../../runtime/queue/budget.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
@@ -55,9 +55,12 @@ export class PodPoller {
       try {
         const origin = `http://${ip.includes(':') ? `[${ip}]` : ip}:${port}`;
         networks.checkUrl(origin);
+        const url = new URL(origin + path);
         const either = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
-        const { statusCode, body } = await request(origin + path, {
-          dispatcher: this.#agent,
+        const { statusCode, body } = await this.#agent.request({
+          origin,
+          path: url.pathname + url.search,
+          method: 'GET',
           signal: either,
         });
         const text = await body.text();

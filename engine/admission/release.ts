@@ -4,7 +4,6 @@ import type { Release, ReleaseSpec } from '../../api/release.ts';
 import { isOfArgo } from '../hooks/argoHooks.ts';
 import type { RenderLimits } from '../objects/limits.ts';
 import { annotationNameWarnings } from './annotationNames.ts';
-import { localRuleProblems, localRuleWarnings } from './healthRules.ts';
 import { hookProblems } from './hooks.ts';
 import { type InlineOptions, reviewInline } from './inline.ts';
 import { mutationProblems } from './mutations.ts';
@@ -26,25 +25,31 @@ export async function reviewRelease(
   const warnings = annotationNameWarnings(release.metadata, 'Release');
   // The checks below rely on the types of the schema.
   if (problems.length > 0) return { problems, warnings };
-  return reviewFields(release as Release, { namespace, limits }, warnings);
+  return await reviewFields(release as Release, { namespace, limits }, warnings);
 }
 
-function reviewFields(release: Release, at: InlineOptions, warnings: readonly string[]): Review {
+async function reviewFields(
+  release: Release,
+  at: InlineOptions,
+  warnings: readonly string[],
+): Promise<Review> {
   const { spec } = release;
+  // Most Releases have no rules, and need no CEL.
+  const rules = spec.healthAssessment?.rules === undefined ? undefined : await import('./healthRules.ts');
   const ofFields = [...selectorProblems(spec), ...mutationProblems(spec.mutations ?? [])];
   // Invalid mutations are not applied here, so that their errors are not reported twice.
   const inline = reviewInline(release, { ...at, mutations: ofFields.length === 0 ? spec.mutations : [] });
   return {
     problems: [
       ...ofFields,
-      ...localRuleProblems(spec),
+      ...(rules?.localRuleProblems(spec) ?? []),
       ...hookProblems(spec),
       ...identityProblems(spec),
       ...inline.problems,
     ],
     warnings: [
       ...warnings,
-      ...localRuleWarnings(spec),
+      ...(rules?.localRuleWarnings(spec) ?? []),
       ...waitWarnings(spec, inline.plan),
       ...rollbackWarnings(spec),
       ...postSyncWarnings(spec),

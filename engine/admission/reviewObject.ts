@@ -1,23 +1,20 @@
 import type { ConvoyKind } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { RenderLimits } from '../objects/limits.ts';
-import { reviewFleet, reviewFleetAction } from './fleet.ts';
-import { reviewRuleSet } from './healthRules.ts';
 import { reviewCluster } from './identity.ts';
 import { reviewRelease } from './release.ts';
 import type { Review } from './review.ts';
-import { reviewSet } from './set.ts';
 
 type Reviewer = (object: KubeObject, namespace: string, limits?: Partial<RenderLimits>) => Promise<Review>;
 
-/** The review function of each kind that users write. */
+/** The review function of each kind that users write. Those that need CEL are loaded at their first use. */
 const REVIEWS: Readonly<Partial<Record<ConvoyKind, Reviewer>>> = {
   Release: reviewRelease,
   Cluster: reviewCluster,
-  GlobalHealthRuleSet: reviewRuleSet,
-  Fleet: reviewFleet,
-  FleetAction: reviewFleetAction,
-  ReleaseSet: reviewSet,
+  GlobalHealthRuleSet: async (object) => await (await import('./healthRules.ts')).reviewRuleSet(object),
+  Fleet: async (object) => await (await import('./fleet.ts')).reviewFleet(object),
+  FleetAction: async (object) => await (await import('./fleet.ts')).reviewFleetAction(object),
+  ReleaseSet: async (object) => await (await import('./set.ts')).reviewSet(object),
 };
 
 /**

@@ -45,23 +45,32 @@ const OPEN_IN_KIND: Readonly<Record<string, readonly string[]>> = {
  * that has applied it, although no applied value has changed.
  */
 function withoutOpenMaps(object: KubeObject, own: FieldSet): FieldSet {
+  const type = `${object.apiVersion} ${object.kind}`;
+  const paths = openMaps.getOrInsertComputed(type, () => openMapsOf(object));
+  return paths.reduce((set, path) => withoutLeaf(set, path) ?? {}, own);
+}
+
+/** By type. Each answer and each event of a watch needs them. */
+const openMaps = new Map<string, string[][]>();
+
+/** As elements of a field set. */
+function openMapsOf(object: KubeObject): string[][] {
   const template = podSpecPath(object).slice(0, -1);
-  const paths = [
+  return [
     ...OPEN_IN_METADATA.flatMap((field) => [
       ['metadata', field],
       [...template, 'metadata', field],
     ]),
     ...(object.apiVersion === 'v1' ? (OPEN_IN_KIND[object.kind] ?? []) : []).map((field) => [field]),
-  ];
-  return paths.reduce((set, path) => withoutLeaf(set, path) ?? {}, own);
+  ].map((path) => path.map((field) => `f:${field}`));
 }
 
 /** @returns undefined if nothing is left */
-function withoutLeaf(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | undefined {
-  if (field === undefined) return isLeaf(set) ? undefined : set;
-  const element = `f:${field}`;
+function withoutLeaf(set: FieldSet, path: readonly string[], at = 0): FieldSet | undefined {
+  const element = path[at];
+  if (element === undefined) return isLeaf(set) ? undefined : set;
   const below = set[element];
-  const left = below && withoutLeaf(below, rest);
+  const left = below && withoutLeaf(below, path, at + 1);
   if (left === below) return set;
   const changed = left === undefined ? omit(set, element) : { ...set, [element]: left };
   return isLeaf(changed) ? undefined : changed;

@@ -20,7 +20,7 @@ import { missingRight, readInventory } from '../../client/session/inventory.ts';
 import type { Driver } from './drive.ts';
 import { asIfUploaded } from './uploads.ts';
 import type { Wanted } from './wanted.ts';
-import { validateOnce } from '../../api/validation/validate.ts';
+import { validate as validateSchema } from '../../api/validation/validate.ts';
 import { flagsOf, withAssignments } from '../../engine/chart/assignments.ts';
 import { leavesBelow, reachesSecretIn } from '../../engine/chart/secretAssignments.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
@@ -59,7 +59,7 @@ export interface Checked {
  */
 export async function review({ release }: Pick<Wanted, 'release'>, fitsSchema = false): Promise<string[]> {
   const { name, namespace = 'default' } = release.metadata;
-  const validate: typeof validateOnce = fitsSchema ? () => Promise.resolve([]) : validateOnce;
+  const validate: typeof validateSchema = fitsSchema ? () => Promise.resolve([]) : validateSchema;
   const { problems, warnings } = await reviewRelease(release, namespace, {}, validate);
   if (problems.length === 0) return warnings;
   throw new CliProblem(`Release ${name} would be invalid, so nothing was changed`, {

@@ -101,8 +101,8 @@ export async function checkRelease(
   release: Release,
   counts: (problem: FieldError) => boolean = () => true,
 ): Promise<void> {
-  const { validateOnce } = await import('../../api/validation/validate.ts');
-  const problems = (await validateOnce(release)).filter(counts);
+  const { validate } = await import('../../api/validation/validate.ts');
+  const problems = (await validate(release)).filter(counts);
   const why = problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));
   if (why.length === 0) return;
   throw new CliProblem(`${describe(keyOf(release))} is invalid`, {

@@ -22,7 +22,7 @@ controller:
   volumeMounts: []
   # The memory limit also sets the memory for renders (docs/operation/scaling.md).
   resources:
-    requests: { cpu: 50m, memory: 128Mi, ephemeral-storage: 2Gi }
+    requests: { cpu: 50m, memory: 96Mi, ephemeral-storage: 2Gi }
     limits: { memory: 1Gi }
   podLabels: {}
   podAnnotations: {}
@@ -36,7 +36,7 @@ webhook:
   volumes: []
   volumeMounts: []
   resources:
-    requests: { cpu: 50m, memory: 128Mi }
+    requests: { cpu: 50m, memory: 64Mi }
     limits: { memory: 1Gi }
   podLabels: {}
   podAnnotations: {}

@@ -1,11 +1,12 @@
 import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { basename, dirname, join } from 'node:path';
-import { build as bundle, type Plugin } from 'esbuild';
+import { build as bundle, type BuildOptions, type Plugin } from 'esbuild';
 import { ALIASES } from '../bundle/aliases.ts';
 import { inAscii } from '../bundle/ascii.ts';
 import { dashboardPage } from '../bundle/dashboardPage.ts';
 import { shippedManifests } from '../bundle/shippedManifests.ts';
+import { trimmedExpress, trimmedUndici } from '../bundle/trimmed.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
 /** Content of the image: a folder for each program, with its main.js. */
@@ -13,30 +14,36 @@ export const IMAGE_FOLDER = join(ROOT, 'dist', 'image');
 
 interface Program {
   worker: string;
-  /** For young objects. The requests that the controller has in flight outlive a smaller one, which costs a fifth of its CPU time. */
-  nurseryMiB: number;
+  /** Of Node. The Deployment has the same. */
+  flags: string;
 }
 
+/**
+ * By default, V8 collects garbage late, and its compiler Sparkplug keeps machine code for all that has run a few times. The requests that
+ * the controller has in flight outlive a smaller semi-space, which costs a fifth of its CPU time.
+ */
 const PROGRAMS: Readonly<Record<string, Program>> = {
-  controller: { worker: 'controller/render/worker.ts', nurseryMiB: 8 },
-  dashboard: { worker: 'dashboard/data/worker.ts', nurseryMiB: 4 },
-  webhook: { worker: 'webhook/review/worker.ts', nurseryMiB: 2 },
+  controller: {
+    worker: 'controller/render/worker.ts',
+    flags: '--max-semi-space-size=8 --heap-growing-percent=25 --no-sparkplug',
+  },
+  dashboard: {
+    worker: 'dashboard/data/worker.ts',
+    flags: '--max-semi-space-size=4 --heap-growing-percent=25',
+  },
+  webhook: {
+    worker: 'webhook/review/worker.ts',
+    flags: '--max-semi-space-size=2 --heap-growing-percent=25 --no-sparkplug',
+  },
 };
 
-/**
- * Only needed for kubeconfigs with credential plugins, and as large as everything else, so it gets a file of
- * its own.
- */
-const RARELY_NEEDED = '@kubernetes/client-node';
-const RARELY_NEEDED_FILE = 'client-node.js';
+/** The C library keeps freed memory in one arena for each thread, and returns only large blocks at once. */
+export const MALLOC = ['MALLOC_ARENA_MAX=2', 'MALLOC_MMAP_THRESHOLD_=32768'];
+
 const WORKER_URL = /new URL\('\.\/(\w+)\.ts', import\.meta\.url\)/g;
 
-/**
- * Limits memory: by default, V8 and the C library (one arena per thread) collect garbage late. With 100
- * Releases this saves 70 of 180 MiB. The Deployments have the same flags.
- */
-function hashbang({ nurseryMiB }: Program): string {
-  return `#!/usr/bin/env -S MALLOC_ARENA_MAX=2 node --max-semi-space-size=${nurseryMiB} --heap-growing-percent=25`;
+function hashbang({ flags }: Program): string {
+  return `#!/usr/bin/env -S ${MALLOC.join(' ')} node ${flags}`;
 }
 
 /** Bundled CommonJS packages need these variables, which do not exist in ES modules. */
@@ -63,13 +70,8 @@ export async function buildImage(outdir = IMAGE_FOLDER): Promise<string> {
 
 async function buildProgram(name: string, program: Program, outdir: string): Promise<void> {
   const { worker } = program;
-  const { outputFiles } = await bundle({
+  const common = {
     absWorkingDir: ROOT,
-    entryPoints: {
-      main: `./${name}/main.ts`,
-      [workerName(worker)]: `./${worker}`,
-      [basename(RARELY_NEEDED_FILE, '.js')]: RARELY_NEEDED,
-    },
     bundle: true,
     alias: ALIASES,
     platform: 'node',
@@ -80,13 +82,25 @@ async function buildProgram(name: string, program: Program, outdir: string): Pro
     minifySyntax: true,
     legalComments: 'linked',
     banner: { js: `${hashbang(program)}\n${COMMONJS}` },
-    plugins: [dashboardPage, shippedManifests, rarelyNeeded, workerFiles, lazyBuiltIns],
+    plugins: [
+      dashboardPage,
+      shippedManifests,
+      trimmedUndici,
+      ...(name === 'webhook' ? [trimmedExpress] : []),
+      workerFiles,
+      lazyBuiltIns,
+    ],
     logLevel: 'warning',
     outdir,
     write: false,
-  });
+  } satisfies BuildOptions;
+  const built = await Promise.all([
+    // What a program imports later gets files of its own, which are read at their first use.
+    bundle({ ...common, entryPoints: { main: `./${name}/main.ts` }, splitting: true }),
+    bundle({ ...common, entryPoints: { [workerName(worker)]: `./${worker}` } }),
+  ]);
   await mkdir(outdir, { recursive: true });
-  for (const { path, text } of outputFiles)
+  for (const { path, text } of built.flatMap(({ outputFiles }) => outputFiles))
     await writeFile(path, path.endsWith('.js') ? inAscii(text) : text);
   await chmod(join(outdir, 'main.js'), 0o755);
 }
@@ -95,15 +109,6 @@ async function buildProgram(name: string, program: Program, outdir: string): Pro
 function workerName(path: string): string {
   return `${basename(dirname(path))}-${basename(path, '.ts')}`;
 }
-
-const rarelyNeeded: Plugin = {
-  name: 'rarely-needed',
-  setup(build) {
-    build.onResolve({ filter: new RegExp(`^${RARELY_NEEDED}$`) }, ({ kind }) =>
-      kind === 'entry-point' ? undefined : { path: `./${RARELY_NEEDED_FILE}`, external: true },
-    );
-  },
-};
 
 /** An import of a module of Node would load all that it exports lazily, such as a second copy of undici for `node:http`. */
 const lazyBuiltIns: Plugin = {

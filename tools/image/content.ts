@@ -2,7 +2,7 @@ import { cp, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { ensurePrograms } from '../programs/go.ts';
 import { type Architecture, architectureOf, OWN_ARCHITECTURE } from './architecture.ts';
-import { buildImage } from './build.ts';
+import { buildImage, MALLOC } from './build.ts';
 import { copyDebian, type DebianPackage } from './debian.ts';
 import { imageNode } from './node.ts';
 import { softwareBill } from './sbom.ts';
@@ -25,12 +25,7 @@ export interface ContainerConfig {
 
 export const CONTAINER_CONFIG: ContainerConfig = {
   User: `${USER}:${USER}`,
-  Env: [
-    'PATH=/usr/bin',
-    'HOME=/tmp',
-    'MALLOC_ARENA_MAX=2',
-    'SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt',
-  ],
+  Env: ['PATH=/usr/bin', 'HOME=/tmp', ...MALLOC, 'SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt'],
   WorkingDir: '/convoy',
 };
 

@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { createAuthority, issueServing } from './issue.ts';
 import { type KeyPair, type Material, namesOf } from './material.ts';
 import { AUTHORITY_LIFETIMES, type Circumstances, type CertificateStep } from './schedule.ts';
 
@@ -10,9 +9,10 @@ export async function takeStep(
   { names, lifetimeMs }: Pick<Circumstances, 'names' | 'lifetimeMs'>,
   now: Date,
 ): Promise<Material> {
-  const issue = (authority: KeyPair, also: readonly string[] = []): Promise<KeyPair> =>
-    issueServing(authority, [...new Set([...names, ...also])], now, lifetimeMs);
-  const newAuthority = (): Promise<KeyPair> => createAuthority(now, lifetimeMs * AUTHORITY_LIFETIMES);
+  const issue = async (authority: KeyPair, also: readonly string[] = []): Promise<KeyPair> =>
+    (await import('./issue.ts')).issueServing(authority, [...new Set([...names, ...also])], now, lifetimeMs);
+  const newAuthority = async (): Promise<KeyPair> =>
+    (await import('./issue.ts')).createAuthority(now, lifetimeMs * AUTHORITY_LIFETIMES);
   if (material === undefined || step === 'create') {
     const authority = await newAuthority();
     return { authority, serving: await issue(authority), secretPath: newPath() };

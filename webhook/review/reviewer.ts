@@ -1,4 +1,4 @@
-import { API_VERSION, GROUP, RESOURCES } from '../../api/group.ts';
+import { API_VERSION, GROUP } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
@@ -29,9 +29,9 @@ export class Reviewer {
   /** Bytes of large requests by namespace. */
   readonly #waiting = new Map<string, number>();
 
-  /** Compiles the schemas in advance, so that the first request is not slow. */
+  /** Loads the schemas in advance, so that the first request is not slow. */
   async load(): Promise<void> {
-    for (const kind of Object.keys(RESOURCES)) await reviewObject(blank(kind), '');
+    await reviewObject(blank('Release'), '');
   }
 
   /**

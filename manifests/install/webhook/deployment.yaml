@@ -37,7 +37,7 @@ spec:
           image: convoy:0.1.0
           # A node would look for this name on Docker Hub. With an image in a registry, add the component ../pulled.
           imagePullPolicy: Never
-          command: [node, --max-semi-space-size=2, --heap-growing-percent=25, webhook/main.js]
+          command: [node, --max-semi-space-size=2, --heap-growing-percent=25, --no-sparkplug, webhook/main.js]
           args: [--namespace=convoy-system]
           ports:
             - { name: https, containerPort: 8443, protocol: TCP }
@@ -60,7 +60,7 @@ spec:
             preStop:
               sleep: { seconds: 5 }
           resources:
-            requests: { cpu: 50m, memory: 128Mi }
+            requests: { cpu: 50m, memory: 64Mi }
             limits: { memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false

@@ -61,9 +61,10 @@ const ENTRANTS: Readonly<Record<string, Start>> = {
 };
 
 await bench(async () => {
-  const lacks = [lackOf('flux'), lackOf('argocd')].filter((one) => one !== undefined);
-  if (lacks.length > 0) throw new Error(`${lacks.join('; ')}: name the folder with the programs in PEERS`);
   const only = process.env['BENCH_ONLY']?.split(',');
+  const lacks =
+    only?.join() === 'convoy' ? [] : [lackOf('flux'), lackOf('argocd')].filter((one) => one !== undefined);
+  if (lacks.length > 0) throw new Error(`${lacks.join('; ')}: name the folder with the programs in PEERS`);
   const costs = new Map<string, Costs>();
   for (const [run, start] of Object.entries(ENTRANTS))
     if (only?.includes(run) !== false)

@@ -84,7 +84,14 @@ test('With all values for pods and networks, the chart passes helm lint and the 
           priorityClassName: PROGRAM.priorityClassName,
           topologySpreadConstraints: PROGRAM.topologySpreadConstraints,
           affinity: { ...PROGRAM.affinity, nodeAffinity: {}, podAntiAffinity: {} },
-          containers: [{ resources: { requests: { cpu: 1, memory: '128Mi' }, limits: { memory: '2Gi' } } }],
+          containers: [
+            {
+              resources: {
+                requests: { cpu: 1, memory: expect.stringMatching(/^\d+Mi$/) },
+                limits: { memory: '2Gi' },
+              },
+            },
+          ],
         },
       },
     });

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { validate, validateOnce } from '../../../api/validation/validate.ts';
+import { validate } from '../../../api/validation/validate.ts';
 import { ACCEPTED, REFUSED, convoyObject } from './cases.ts';
 
 const release = (spec: object) => convoyObject('Release', { source: { inline: 'x' }, ...spec });
@@ -12,12 +12,10 @@ beforeAll(async () => {
 describe('validate', () => {
   it.each(ACCEPTED)('accepts $name', async ({ object }) => {
     expect(await validate(JSON.parse(JSON.stringify(object)))).toEqual([]);
-    expect(await validateOnce(JSON.parse(JSON.stringify(object)))).toEqual([]);
   });
 
   it.each(REFUSED)('rejects $name', async ({ object, path, message }) => {
     expect(await validate(object)).toEqual([{ path, message }]);
-    expect(await validateOnce(object)).toEqual([{ path, message }]);
   });
 
   it.each([

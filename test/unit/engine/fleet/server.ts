@@ -5,7 +5,7 @@ import type { FleetRollout } from '../../../../api/fleet/rollout.ts';
 import type { FleetWave } from '../../../../api/fleet/wave.ts';
 import { API_VERSION, type ConvoyKind } from '../../../../api/group.ts';
 import type { KubeObject } from '../../../../api/object.ts';
-import { compile } from '../../../../api/validation/ajv.ts';
+import { type Validator, validatorOf } from '../../../../api/validation/ajv.ts';
 import type { Member } from '../../../../engine/fleet/members/member.ts';
 import type { Memory } from '../../../../engine/fleet/evidence/memory.ts';
 import type { MemberChange } from '../../../../engine/members/adapter.ts';
@@ -22,13 +22,7 @@ export const START = Date.parse('2026-01-05T08:00:00Z');
 /** Time between two ticks of a running rollout, and of any other. */
 const TICK_MS = { running: sized({ short: 10, long: 5 }) * SECOND, other: 30 * SECOND };
 
-const validators = new Map<ConvoyKind, ReturnType<typeof compile>>();
-
-function validatorOf(kind: ConvoyKind): ReturnType<typeof compile> {
-  const known = validators.get(kind) ?? compile(kind);
-  validators.set(kind, known);
-  return known;
-}
+const validators = new Map<ConvoyKind, Validator>();
 
 /** An API server with one Fleet, and its controller, with a clock that the test moves. */
 export abstract class FleetServer {
@@ -265,9 +259,10 @@ export abstract class FleetServer {
     if (stored !== undefined && stored.metadata.resourceVersion !== object.metadata.resourceVersion)
       throw new Error(`${id} was changed in between`);
     if (isDeepStrictEqual(stored, object)) throw new Error(`${id} was written without a change`);
-    const isValid = validatorOf(object.kind as ConvoyKind);
-    if (this.isStrict && !isValid(object))
-      throw new Error(`${id} is not valid: ${JSON.stringify(isValid.errors?.[0])}`);
+    const [error] = this.isStrict
+      ? validators.getOrInsertComputed(object.kind as ConvoyKind, validatorOf)(object)
+      : [];
+    if (error !== undefined) throw new Error(`${id} is not valid: ${JSON.stringify(error)}`);
     this.#version += 1;
     const resourceVersion = String(this.#version);
     this.objects.set(id, {
