@@ -7,7 +7,7 @@ import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
 import type { DeletionScope } from './scope.ts';
 
-// The rights with which a deletion acts (docs/reference/deletion.md, "Do the remaining steps need it?").
+// The rights with which a deletion acts (docs/reference/deletion.md, "Order").
 
 const RBAC = 'rbac.authorization.k8s.io';
 /** The wider a right is, the later it goes. */

@@ -1,4 +1,4 @@
-// Decides which hooks run in a namespace that is new to a Release (docs/operation/backup.md, "Which hooks run").
+// Decides which hooks run in a namespace that is new to a Release (docs/reference/hooks.md, "Which hooks run").
 import { KEPT_FOR_CLAIMS, MANAGED_BY_LABEL, PREFIX, RELEASE_LABEL } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';

@@ -1,4 +1,4 @@
-// Checks `fleet resume`, `expedite` and `set-version` on the Fleet of a set (docs/reference/sets.md, "Commands"). The Fleet records the answer,
+// Checks `fleet resume`, `expedite` and `set-version` on the Fleet of a set (docs/reference/set-rollouts.md, "Commands"). The Fleet records the answer,
 // and learn.ts carries it out.
 import type { FleetAction } from '../../api/fleet/action.ts';
 import { firstLines } from '../../api/text.ts';

@@ -1,4 +1,4 @@
-// What a status keeps when its target is another one (docs/operation/backup.md, "Which hooks run").
+// What a status keeps when its target is another one (docs/reference/hooks.md, "Which hooks run").
 import type { JobRecord, ReleaseStatus } from '../../api/release.ts';
 import { defined } from '../objects/value.ts';
 import { withoutInstallation } from './installation.ts';

@@ -68,6 +68,10 @@ export const codeIn = (text: string): string[] =>
 export const blocksIn = (text: string): Tokens.Code[] =>
   partsOf(text).filter((part): part is Tokens.Code => part.type === 'code');
 
+/** The blocks with commands, without those that show output. */
+export const commandsIn = (text: string): Tokens.Code[] =>
+  blocksIn(text).filter(({ lang }) => lang !== 'text');
+
 /** The examples in YAML. A block that begins with "```yaml rejected" shows what the API server rejects. */
 export const yamlIn = (text: string): { text: string; isRejected: boolean }[] =>
   blocksIn(text).flatMap(({ lang = '', text: block }) => {

@@ -162,7 +162,7 @@ function Row({ row }: { row: RowData }) {
         )}
         {held.length > 0 && (
           <details class="held">
-            <summary>holds {held.length}</summary>
+            <summary>blocks {held.length}</summary>
             <ul>
               {held.map((one) => (
                 <li key={one.name}>

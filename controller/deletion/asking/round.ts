@@ -22,7 +22,7 @@ const TRIES = 3;
 const AT_ONCE = 4;
 
 /**
- * Asks the Releases that could want objects which leave this one (docs/reference/deletion.md, "Does another Release want it?").
+ * Asks the Releases that could want objects which leave this one (docs/reference/handover.md, "Who is asked").
  * @throws ApiError, ConnectionError if it cannot be known which Releases there are
  */
 export async function askNeighbors(

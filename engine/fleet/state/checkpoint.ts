@@ -5,7 +5,7 @@ import { jsonObjectIn } from '../../../api/json.ts';
 import { canonicalJson } from '../../objects/canonical.ts';
 import { defined } from '../../objects/value.ts';
 
-// A Fleet has its decisions in an annotation too, since backups leave statuses out (docs/operation/backup.md, "What Convoy remembers").
+// A Fleet has its decisions in an annotation too, since backups leave statuses out (docs/operation/backup-contents.md, "What Convoy remembers").
 
 interface Checkpoint extends Pick<
   FleetStatus,

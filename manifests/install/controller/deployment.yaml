@@ -42,7 +42,16 @@ spec:
           # A node would look for this name on Docker Hub. With an image in a registry, add the component ../pulled.
           imagePullPolicy: Never
           # Node would not collect the processes that git leaves behind.
-          command: [tini, --, node, --max-semi-space-size=8, --heap-growing-percent=25, --no-sparkplug, controller/main.js]
+          command:
+            [
+              tini,
+              --,
+              node,
+              --max-semi-space-size=8,
+              --heap-growing-percent=25,
+              --no-sparkplug,
+              controller/main.js,
+            ]
           # Releases without spec.serviceAccountName act as this ServiceAccount of their namespace, and not with the rights of
           # the controller.
           args: [--leader-elect-namespace=convoy-system, --default-service-account=deployer]

@@ -1,4 +1,4 @@
-// The truth: what has happened to the data of an application. It checks the promises of the manual (docs/operation/backup.md, "Which hooks run").
+// The truth: what has happened to the data of an application. It checks the promises of the manual (docs/reference/hooks.md, "Which hooks run").
 
 /** What the cluster has after a step. */
 export interface Sight {

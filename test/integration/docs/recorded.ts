@@ -15,8 +15,10 @@ const CHANGING: readonly RegExp[] = [
   /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g,
   /127\.0\.0\.1:\d+/g,
   // Generated names of pods and Jobs.
-  /(?<=\b(?:payment|migrate))-[a-z0-9-]{5,}/g,
+  /(?<=\b(?:payment|migrate|web-staging))-[a-z0-9-]{5,}/g,
   /(?<=peerConnectionFailures )\d+/g,
+  // The digest in the revision of a set.
+  /(?<=-)[0-9a-f]{12}\b/g,
 ];
 
 function comparable(text: string): string {

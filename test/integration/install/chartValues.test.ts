@@ -87,7 +87,7 @@ test('With all values for pods and networks, the chart passes helm lint and the 
           containers: [
             {
               resources: {
-                requests: { cpu: 1, memory: expect.stringMatching(/^\d+Mi$/) },
+                requests: { cpu: 1, memory: expect.stringMatching(/^\d+Mi$/) as string },
                 limits: { memory: '2Gi' },
               },
             },

@@ -7,7 +7,7 @@ import { API_VERSION } from '../../../api/group.ts';
 import { tied } from '../../controlplane/processes.ts';
 import { hookJob } from '../../sources/chart.ts';
 import { tarGzOf } from '../../support/archive.ts';
-import { blocksIn, readPage } from '../../support/pages.ts';
+import { commandsIn, readPage } from '../../support/pages.ts';
 import { Releases } from '../controller/fixture.ts';
 import type { EmptyCluster } from './installed.ts';
 
@@ -40,7 +40,7 @@ export async function succeed({ convoy }: EmptyCluster, line: string) {
 /** Runs the commands below a heading of the manual. */
 export async function follow({ convoy, plane }: EmptyCluster, heading: string, cwd: string) {
   const [section = ''] = readPage('docs/operation/backup.md').split(`# ${heading}\n`)[1]?.split('\n#') ?? [];
-  const script = blocksIn(section)
+  const script = commandsIn(section)
     .map(({ text }) => text)
     .join('\n');
   expect(script).toContain('kubectl');

@@ -13,7 +13,7 @@ import { GitServer } from '../../sources/gitServer.ts';
 import { Repository } from '../../sources/repository.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { hookJob } from '../../sources/chart.ts';
-import { blocksIn, readPage } from '../../support/pages.ts';
+import { commandsIn, readPage } from '../../support/pages.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { Releases } from '../controller/fixture.ts';
 
@@ -112,7 +112,7 @@ export async function rebuildAndRestore(tool: BackupTool) {
   const second = await emptyCluster(repository.folder);
   const [section = ''] =
     readPage('docs/operation/backup.md').split('## Rebuild from Git')[1]?.split('\n## ') ?? [];
-  const lines = blocksIn(section).flatMap(({ text }) => text.trim().split(/\n\s*/));
+  const lines = commandsIn(section).flatMap(({ text }) => text.trim().split(/\n\s*/));
   expect(lines.length).toBeGreaterThan(3);
   for (const line of lines) {
     const own = line

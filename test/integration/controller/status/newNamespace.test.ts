@@ -8,7 +8,7 @@ import { createNamespace } from '../../../controlplane/fixture.ts';
 import { orphan } from '../../../helm/losses.ts';
 import { createChart, hookJob, setRound } from '../../../sources/chart.ts';
 import { type Backup, backUpNamespace, restore } from '../../../support/backup.ts';
-import { blocksIn, readPage } from '../../../support/pages.ts';
+import { commandsIn, readPage } from '../../../support/pages.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
@@ -136,7 +136,7 @@ test('The steps of the manual restore into the same namespace', LONG_ONLY, async
 
   const [section = ''] =
     readPage('docs/operation/backup.md').split('## Restore into the same namespace')[1]?.split('\n## ') ?? [];
-  const lines = blocksIn(section).flatMap(({ text }) => text.trim().split(/\n\s*/));
+  const lines = commandsIn(section).flatMap(({ text }) => text.trim().split(/\n\s*/));
   expect(lines).toHaveLength(5);
   for (const line of lines) {
     const words = line.replace('release shop', 'release app').match(/'[^']*'|\S+/g) ?? [];
