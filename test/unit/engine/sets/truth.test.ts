@@ -5,7 +5,9 @@ import { playWeek } from './week.ts';
 
 const RUNS = repeats({ short: 12, long: 500 });
 /** Each has a rare order of steps. */
-const RARE = [904, 1138, 1187, 1418, 1666, 2392, 3509, 4053, 4237, 4310, 4549, 8059, 22309485884];
+const RARE = [
+  904, 1138, 1187, 1418, 1666, 2392, 3509, 4053, 4237, 4310, 4549, 8059, 17708945096, 22309485884,
+];
 const RARE_WEEKS = [605, 2026, 2207, 4893, 200043, 201109, 201683, 202083, 203073, 204244];
 
 test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run)])(
