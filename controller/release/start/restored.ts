@@ -23,8 +23,8 @@ import { moveRenders } from './restoredRenders.ts';
 import { isRestoredByVelero } from '../../../engine/objects/installed.ts';
 import { hasBegun } from '../../../engine/status/arrival.ts';
 
-// A Release continues from the records of its name, although its UID is new or its status is gone (docs/operation/backup.md, "What
-// Convoy remembers").
+// A Release continues from the records of its name, although its UID is new or its status is gone
+// (docs/operation/backup-contents.md, "What Convoy remembers").
 
 export function isRestored({ inventories }: Pick<Services, 'inventories'>, release: Release): boolean {
   const shards = inventories.labelled(labelsOf(storeKey(release)));
