@@ -34,6 +34,15 @@ test('A Release that a change has broken has to recover with its fix, also after
   expect([set.has('web').match(/bad/g)?.length, set.row('web')?.state]).toEqual([1, 'Failed']);
 });
 
+test('A fix of a failed production does not wait for a failed staging', async () => {
+  const set = await running();
+  await set.push(images('bad', ['eu']));
+  await set.push(images('bad', ['staging']));
+  expect(set.has('web')).toBe('bad bad 1');
+  await set.push(images('2', ['eu']));
+  expect([set.has('web'), set.row('web')?.state]).toEqual(['bad 2 1', 'Failed']);
+});
+
 test('A revert needs no approval, and waits for the windows', async () => {
   const [from, to] = [START + HOUR, START + 2 * HOUR].map((ms) => new Date(ms).toISOString());
   const set = await running({ fleet: { ...WITH_APPROVAL.fleet, windows: [{ kind: 'Deny', from, to }] } });

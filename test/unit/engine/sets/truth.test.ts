@@ -7,8 +7,12 @@ const RUNS = repeats({ short: 12, long: 500 });
 /** Each has a rare order of steps. */
 const RARE = [
   904, 1138, 1187, 1418, 1666, 2392, 3509, 4053, 4237, 4310, 4549, 8059, 17708945096, 22309485884,
+  485494935669, 485494935979,
 ];
-const RARE_WEEKS = [605, 2026, 2207, 4893, 200043, 201109, 201683, 202083, 203073, 204244];
+const RARE_WEEKS = [
+  605, 2026, 2207, 4893, 200043, 201109, 201683, 202083, 203073, 204244, 485494935510, 485494935557,
+  485494935931,
+];
 
 test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run)])(
   'no bad revision passes the canary, and nothing is deleted against the rules: incident %i',
