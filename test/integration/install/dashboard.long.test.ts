@@ -36,7 +36,7 @@ test('The dashboard is off by default, runs from the image, survives an upgrade,
   expect(await kubectl('get clusterrole convoy-dashboard -o jsonpath={.rules[0].resourceNames}')).toBe(
     '["shop"]',
   );
-  expect(await convoy('doctor')).toMatch(/^✔ \d+ checks passed\n$/);
+  expect(await convoy('doctor')).toMatch(/^The installed CRDs .*\n✔ \d+ checks passed\n$/);
 
   await convoy('upgrade --dashboard off');
   await expect.poll(ofDashboard, { interval: 1_000 }).toEqual([]);

@@ -98,7 +98,7 @@ test(
   LONG_ONLY,
   async () => {
     const { plane, convoy } = cluster;
-    expect((await convoy(['doctor'])).stdout).toMatch(/^✔ \d+ checks passed\n$/);
+    expect((await convoy(['doctor'])).stdout).toMatch(/^The installed CRDs .*\n✔ \d+ checks passed\n$/);
     await plane.api.must('DELETE', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/convoy-webhook');
     await expect
       .poll(async () => (await convoy(['doctor'])).stdout)

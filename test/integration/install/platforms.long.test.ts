@@ -1,6 +1,6 @@
 // Admission policies and a mutator that imitate OpenShift, GKE Autopilot and AKS, all at once.
 import { execFile } from 'node:child_process';
-import { symlink } from 'node:fs/promises';
+import { copyFile, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
@@ -11,6 +11,7 @@ import { useEmptyCluster } from './installed.ts';
 const run = promisify(execFile);
 const ROOT = new URL('../../../', import.meta.url).pathname;
 const RELEASED = 'a485c1b';
+const RELEASE_CRD = 'manifests/crds/releases.yaml';
 const ADMISSION = '/apis/admissionregistration.k8s.io/v1';
 const CONTROLLER = '/apis/apps/v1/namespaces/convoy-system/deployments/convoy-controller';
 const USER = 1_000_680_000;
@@ -89,6 +90,8 @@ test(
     const old = await testFolder();
     await run('sh', ['-c', 'git archive "$1" | tar -x -C "$2"', 'sh', RELEASED, old], { cwd: ROOT });
     await symlink(join(ROOT, 'node_modules'), join(old, 'node_modules'));
+    // The node has only today's image, whose controller refuses an older CRD of Releases.
+    await copyFile(join(ROOT, RELEASE_CRD), join(old, RELEASE_CRD));
     await run(process.execPath, ['plugin/build.ts'], { cwd: old });
     await run(join(old, 'dist', 'kubectl-convoy'), ['install', '--grant', 'edit'], {
       env: convoy.environment(),
