@@ -91,7 +91,8 @@ async function lies(incident: Incident, release: Release) {
       state.web !== wanted &&
       !incident.isManual &&
       ready?.reason !== 'RolledBack',
-    'a pin is not applied': release.spec.pin?.history === 1 && state.web !== 1,
+    'a pin is not applied, although no hook runs':
+      release.spec.pin?.history === 1 && state.web !== 1 && ready?.reason !== 'WaitingForHook',
     'the controller has failed': ready?.reason === 'UnexpectedError',
   };
   return Object.entries(said).flatMap(([lie, is]) => (is ? lie : []));
