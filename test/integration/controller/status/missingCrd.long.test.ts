@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { GROUP } from '../../../../api/group.ts';
 import { useControlPlane } from '../../../controlplane/fixture.ts';
 import { ControllerProcess } from '../../../support/controllerProcess.ts';
@@ -13,9 +13,6 @@ test('A Release names a CRD that a restore has not brought back, and goes on whe
   await install();
   await plane().kubectl('delete', 'crd', `releaseinventories.${GROUP}`);
   const controller = await ControllerProcess.start(kubeconfigPath, ['--act-as-controller']);
-  onTestFinished(async () => {
-    await controller.stop();
-  });
   await createRelease(api, {
     namespace: 'default',
     name: 'app',
@@ -26,4 +23,5 @@ test('A Release names a CRD that a restore has not brought back, and goes on whe
   await expect.poll(ready).toMatch(/lacks the CRD releaseinventories.*kubectl convoy upgrade/);
   await install();
   await expect.poll(ready).toContain('"Applied"');
+  await controller.stop();
 });
