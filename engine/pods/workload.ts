@@ -67,5 +67,16 @@ export function newRevisionOf(workload: KubeObject, pods: readonly Pod[]): strin
   const progress = listAt(workload, ['status', 'conditions']).find(
     (one) => valueAt(one, '/type') === 'Progressing',
   );
-  return /replica ?set "[^"]+-(\w+)"/i.exec(String(valueAt(progress, '/message')))?.[1];
+  const named = /replica ?set "[^"]+-(\w+)"/i.exec(String(valueAt(progress, '/message')))?.[1];
+  if (valueAt(progress, '/reason') !== 'NewReplicaSetAvailable') return named;
+  // Kubernetes leaves the condition of a finished rollout alone as long as all pods are up to date. So with the
+  // strategy Recreate, which never runs two revisions, it can still name the ReplicaSet before.
+  const [running, ...others] = new Set(pods.filter(isActive).map(revisionOf));
+  return running === undefined || others.length > 0 ? named : running;
+}
+
+function isActive({ metadata, status }: Pod): boolean {
+  return (
+    metadata.deletionTimestamp === undefined && status?.phase !== 'Failed' && status?.phase !== 'Succeeded'
+  );
 }

@@ -163,3 +163,25 @@ test.for<[string, object, boolean]>([
 ])('Whether the pods of a %s with %j are ready at their start', ([kind, spec, expected]) => {
   expect(isReadyAtStart(workload(kind, { spec }))).toBe(expected);
 });
+
+const leaving = (one: Pod): Pod => ({ ...one, metadata: { ...one.metadata, deletionTimestamp: ago(1) } });
+const OLD = pod({ ready: true }, { revision: 'old' });
+
+test.for<[string, Pod[], string]>([
+  ['Recreate has replaced its pod', [pod(BACKS_OFF)], 'new'],
+  ['an old pod is still being deleted', [leaving(OLD), pod(BACKS_OFF)], 'new'],
+  ['an evicted old pod is left', [evicted('old', 5), pod(waits('ImagePullBackOff'))], 'new'],
+  ['nothing has replaced its pod yet', [leaving(OLD)], 'old'],
+  ['only an evicted pod of another version is left', [evicted('older', 5)], 'old'],
+  ['its pod runs beside one of another version', [pod(BACKS_OFF), OLD], 'old'],
+])('The new revision is found if the condition names a finished rollout, and %s', ([, pods, revision]) => {
+  const message = 'ReplicaSet "web-old" has successfully progressed.';
+  const conditions = [{ type: 'Progressing', reason: 'NewReplicaSetAvailable', message }];
+  expect(newRevisionOf(workload('Deployment', { status: { conditions } }), pods)).toBe(revision);
+});
+
+test('The pods that still run are not the new ones of a rollout that has begun', () => {
+  const message = 'Created new replica set "web-new"';
+  const conditions = [{ type: 'Progressing', reason: 'NewReplicaSetCreated', message }];
+  expect(newRevisionOf(workload('Deployment', { status: { conditions } }), [OLD])).toBe('new');
+});
