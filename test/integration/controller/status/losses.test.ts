@@ -10,8 +10,8 @@ useController(cluster);
 
 /** A story mostly waits for its namespace to go, and for a restored status. */
 const AT_ONCE = 10;
-/** A target is restored from an older backup, with each object that the controller watches, and after a rotation. */
-const RARE = [398_985_444, 197_331_853];
+/** A target is restored from an older backup, with each object that the controller watches, and after a rotation. A rollback follows the loss of a rotated Secret. */
+const RARE = [398_985_444, 197_331_853, 1_184_407_744];
 const seeds = [
   ...RARE,
   ...Array.from({ length: repeats({ short: 1, long: 118 }) }, (_, index) => SEED + index),
