@@ -1,24 +1,18 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { isMap, mapTexts } from '../objects/value.ts';
 import { PRUNE_WITH_GRACE } from '../objects/advisedGrace.ts';
-import { APPLICATIONS, argoContent, partName, partsOf } from './argoSource.ts';
+import { applicationSteps, SKIP } from './argoHandover.ts';
+import { argoContent, partName, partsOf } from './argoSource.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
   createNamespaceStep,
-  deleteStep,
-  patchStep,
   releaseWith,
   type Foreign,
   type Imported,
-  type CommandWords,
   type Surroundings,
 } from './imported.ts';
 import { textsOf, marksIn } from './kustomizeSettings.ts';
 import { withSignatures } from './argoSignatures.ts';
-
-const SKIP = 'argocd.argoproj.io/skip-reconcile';
-/** Without the annotation, which a set removes, Argo CD adds the finalizers of delete hooks again. */
-export const WITHOUT_FINALIZERS = { metadata: { annotations: { [SKIP]: 'true' }, finalizers: null } };
 
 /** One Release for each source of objects. */
 export function importApplication(from: Foreign, around: Surroundings): Imported[] {
@@ -110,37 +104,9 @@ export function importSource(from: Foreign, around: Surroundings, part: number):
   spec.reportRest();
   const steps = {
     prepare: [...(clusterRef === undefined ? [] : [createNamespaceStep(home)]), ...prepare, ...keys],
-    // First for all of them: an Application of Applications would put the finalizers back, and they would delete the objects.
-    stop: [
-      [
-        'kubectl',
-        '-n',
-        metadata.namespace ?? '',
-        'annotate',
-        APPLICATIONS,
-        metadata.name,
-        `${SKIP}=true`,
-        '--overwrite',
-      ],
-    ],
-    remove: [
-      ...detachSteps(from),
-      patchStep(APPLICATIONS, metadata, WITHOUT_FINALIZERS),
-      deleteStep(APPLICATIONS, metadata),
-    ],
+    ...applicationSteps(from.object),
   };
   return { from, release, findings, steps, standIns };
-}
-
-/** An ApplicationSet would make a deleted Application again. */
-function detachSteps({ object: { metadata } }: Foreign): CommandWords[] {
-  return Fields.of(metadata, '', [])
-    .list('ownerReferences')
-    .filter((owner) => owner.text('kind') === 'ApplicationSet')
-    .map((owner) => [
-      ...deleteStep('applicationsets.argoproj.io', { ...metadata, name: owner.text('name') ?? '' }),
-      '--cascade=orphan',
-    ]);
 }
 
 const CARRIED = /^(?:CreateNamespace=|PruneLast=|(?:Prune|Delete)=(?:false|confirm)$)/;

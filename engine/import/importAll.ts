@@ -2,6 +2,7 @@ import { groupKindOf } from '../../api/object.ts';
 import { textAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { importApplication, importApplicationSet } from './argo.ts';
+import { addDepths } from './argoHandover.ts';
 import { dropPatchesOfTool, installsTool } from './contained.ts';
 import { relate } from './family.ts';
 import { Fields, type Finding } from './fields.ts';
@@ -89,6 +90,7 @@ export function importAll(around: Surroundings): Imported[] {
   });
   relate(all, around.all);
   addLogins(all, around.all);
+  addDepths(all, around.all);
   const senders = around.all.filter(({ object }) => object.kind === 'Alert' || object.kind === 'AppProject');
   for (const one of all) {
     if ((one.release ?? one.made) !== undefined) one.findings.push(...subscriptionsOf(one.from, senders));

@@ -88,7 +88,9 @@ export interface Imported {
   part?: number;
   findings: Finding[];
   /** The commands of the handover, by phase. */
-  steps: Partial<Record<'prepare' | 'stop' | 'remove' | 'finish', CommandWords[]>>;
+  steps: Partial<Record<'prepare' | 'stop' | 'detach' | 'remove' | 'finish', CommandWords[]>>;
+  /** How many applications and sets are above it. Those above are detached first. */
+  depth?: number;
   standIns?: StandIn[];
   /** The files that its values were copied from, by their absolute paths. After the handover, a commit to them does not reach it. */
   origins?: readonly string[];

@@ -31,8 +31,10 @@ export function handover(
   { written, automations }: Handing,
 ): string[] {
   const releases = all.flatMap(({ release }) => release ?? []);
-  const of = (phase: keyof Imported['steps']): CommandWords[] =>
-    all.flatMap(({ steps }) => steps[phase] ?? []);
+  const of = (phase: keyof Imported['steps'], some = all): CommandWords[] =>
+    some.flatMap(({ steps }) => steps[phase] ?? []);
+  const fromAbove = all.toSorted((a, b) => (a.depth ?? 0) - (b.depth ?? 0));
+  const detach = of('detach', fromAbove);
   const files = new Map(all.filter(needsEdit).map((one) => [one.release, written?.fileOf(one) ?? FILE]));
   const ordered = inOrder(releases);
   const grants = grantsFor(written === undefined ? all : [...all, written.root]);
@@ -67,11 +69,12 @@ export function handover(
       [
         'Stop the other tool, so that it deletes nothing. If its objects come from Git, first make the same change there,',
         'and remove them from Git afterwards: otherwise they come back. If they do not, save them first, to be able to go back.',
+        ...(detach.length === 0 ? [] : WHY_THIS_WAIT),
         ...(written === undefined
           ? []
           : ['From here on, do not run import --write again: it would suspend the Releases too.']),
       ],
-      [...of('stop'), ...of('remove')],
+      [...of('stop'), ...detach, ...of('remove')],
     ],
     [
       ['Let Convoy take the objects over.'],
@@ -119,6 +122,11 @@ export function handover(
 
 const WHY_THIS_GRANT =
   'cluster-admin is what Argo CD and Flux usually have. To keep the Releases of a namespace inside it, give that one --grant edit.';
+
+const WHY_THIS_WAIT = [
+  'An ApplicationSet is stopped by a generator that fails. Do not skip the wait after it: a set that is still at work can make Argo CD',
+  'delete your objects. If the wait times out, repeat it. Go on without it only if no controller of ApplicationSets runs.',
+];
 
 function stepFor({ metadata }: Release, verb: string, ...flags: string[]): CommandWords {
   return ['kubectl', 'convoy', 'release', verb, metadata.name, '-n', metadata.namespace ?? '', ...flags];

@@ -1,3 +1,4 @@
+import { setTimeout as elapse } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import {
   commandsIn,
@@ -15,6 +16,7 @@ import { needing } from './needing.ts';
 
 const GUIDE = 'docs/guides/from-argo-cd.md';
 const ARGO = 'argoproj.io/v1alpha1';
+const SLOW_GIT_MS = 3000;
 const SYNC_HOOKS = ['post-install', 'post-upgrade', 'pre-install', 'pre-upgrade'];
 
 /** A parent with a chart, a kustomization and a set. Each Application has the finalizer that deletes its objects. */
@@ -65,7 +67,11 @@ test.for([
     const { plane, shell, url } = given;
     const programs = await Programs.create();
     onTestFinished(() => programs.stop());
-    await startArgo(plane, programs, { namespace: 'argocd', caPem: given.ca.pem, hasSets: true });
+    const { repoServer } = await startArgo(plane, programs, {
+      namespace: 'argocd',
+      caPem: given.ca.pem,
+      hasSets: true,
+    });
     await given.checkOut(repositoryOf(url));
     const labels = { 'argocd.argoproj.io/secret-type': 'repository' };
     const login = {
@@ -93,7 +99,16 @@ test.for([
       given,
       untilImport.map((one) => one.replace(' --write', `${flag} --write`)),
     );
-    await runAll(given, await printedCommands(given));
+    const printed = await printedCommands(given);
+    const stop = printed.findLastIndex((one) => one.endsWith('--check')) + 1;
+    await runAll(given, printed.slice(0, stop));
+    // The set is waiting for Git when the handover reaches it.
+    repoServer.kill('SIGSTOP');
+    await shell(
+      'kubectl -n argocd annotate applicationset sites argocd.argoproj.io/application-set-refresh=true',
+    );
+    const answer = elapse(SLOW_GIT_MS).then(() => repoServer.kill('SIGCONT'));
+    await Promise.all([runAll(given, printed.slice(stop)), answer]);
     await runAll(given, commandsIn(GUIDE, 'Applications of Applications'));
     await runAll(given, steps.slice(steps.findIndex((one) => one.startsWith('git rm'))));
     const releases = async () =>

@@ -1,3 +1,4 @@
+import type { ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -19,10 +20,15 @@ interface ArgoOptions {
 }
 
 /** Runs Redis and the controllers of Argo CD beside a control plane. They need helm, kustomize and git on the PATH. */
-export async function startArgo(cluster: Cluster, programs: Programs, options: ArgoOptions): Promise<void> {
+export async function startArgo(
+  cluster: Cluster,
+  programs: Programs,
+  options: ArgoOptions,
+): Promise<{ repoServer: ChildProcess }> {
   const { namespace, caPem, flags = [], hasSets = false } = options;
   const password = randomUUID();
   await install(cluster, namespace, password);
+  if (hasSets) await untilCollected(cluster, namespace);
   await programs.logIn(cluster, namespace);
   const own = (name: string): string => join(programs.folder, name);
   for (const name of ['tls', 'ssh', 'gnupg']) await mkdir(own(name));
@@ -39,9 +45,9 @@ export async function startArgo(cluster: Cluster, programs: Programs, options: A
   };
   // The one program acts by the name under which it is called.
   const binary = join(folderOf('argocd'), 'argocd');
-  const start = async (name: string, ready: RegExp, args: readonly string[]): Promise<void> => {
+  const start = async (name: string, ready: RegExp, args: readonly string[]): Promise<ChildProcess> => {
     await symlink(binary, own(name));
-    await programs.start([own(name), ...args], { ready, env });
+    return await programs.start([own(name), ...args], { ready, env });
   };
   const [redis, repo, ...others] = await freePorts(4);
   const [cache, repoServer] = [`--redis=127.0.0.1:${redis}`, `127.0.0.1:${repo}`];
@@ -53,7 +59,7 @@ export async function startArgo(cluster: Cluster, programs: Programs, options: A
     ],
     { ready: /Ready to accept connections/ },
   );
-  await start('argocd-repo-server', /is listening on/, [
+  const reader = await start('argocd-repo-server', /is listening on/, [
     ...[
       '--address=127.0.0.1',
       `--port=${repo}`,
@@ -75,6 +81,7 @@ export async function startArgo(cluster: Cluster, programs: Programs, options: A
       ...[`--namespace=${namespace}`, `--argocd-repo-server=${repoServer}`, '--repo-server-plaintext'],
       ...['--metrics-addr=0', '--probe-addr=0', '--webhook-addr=127.0.0.1:0'],
     ]);
+  return { repoServer: reader };
 }
 
 async function install(cluster: Cluster, namespace: string, password: string): Promise<void> {
@@ -92,4 +99,23 @@ async function install(cluster: Cluster, namespace: string, password: string): P
       clusterResourceWhitelist: [{ group: '*', kind: '*' }],
     },
   });
+}
+
+/**
+ * The garbage collector looks for new types every 30 seconds. If a set is deleted with `--cascade=orphan` before that, the collector may
+ * finish before it has listed all Applications, and then deletes the rest. It knows both types once it has removed a probe of each.
+ */
+async function untilCollected(cluster: Cluster, namespace: string): Promise<void> {
+  const owner = { apiVersion: 'v1', kind: 'ConfigMap', name: 'gone', uid: randomUUID() };
+  const metadata = { name: 'probe', ownerReferences: [owner] };
+  const spec = { project: 'default', destination: {} };
+  const specs = { Application: spec, ApplicationSet: { generators: [], template: { metadata: {}, spec } } };
+  const probes: string[] = [];
+  for (const [kind, given] of Object.entries(specs)) {
+    const resource = `${kind.toLowerCase()}s`;
+    const probe = { apiVersion: 'argoproj.io/v1alpha1', kind, metadata, spec: given };
+    await cluster.api.must('POST', `/apis/${probe.apiVersion}/namespaces/${namespace}/${resource}`, probe);
+    probes.push(`${resource}.argoproj.io/probe`);
+  }
+  await cluster.kubectl('-n', namespace, 'wait', '--for=delete', '--timeout=2m', ...probes);
 }

@@ -20,7 +20,7 @@ export async function startFlux(
     `--storage-addr=${address}`,
     `--storage-adv-addr=${address}`,
   ];
-  const start = (name: string, own: string[] = []): Promise<void> =>
+  const start = (name: string, own: string[] = []): Promise<unknown> =>
     programs.start([join(folder, name), '--metrics-addr=0', '--health-addr=127.0.0.1:0', ...own, ...flags], {
       ready: /Starting workers/,
     });

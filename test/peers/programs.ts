@@ -1,4 +1,4 @@
-import { execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -39,11 +39,11 @@ export class Programs {
     this.#env['KUBECONFIG'] = path;
   }
 
-  /** Starts a program, and waits until its log matches `ready`. */
+  /** Starts a program, and waits until its log matches `ready`. @returns its process */
   async start(
     [program = '', ...args]: readonly string[],
     { ready, env = {} }: { ready: RegExp; env?: NodeJS.ProcessEnv },
-  ): Promise<void> {
+  ): Promise<ChildProcess> {
     const path = join(this.folder, `${basename(program)}.log`);
     const log = openSync(path, 'w');
     const child = spawn(...tied(program, args), {
@@ -58,6 +58,7 @@ export class Programs {
         throw new Error(`${program} has not started: ${readFileSync(path, 'utf8').slice(-3_000)}`);
       await elapse(100);
     }
+    return child;
   }
 
   async stop(): Promise<void> {

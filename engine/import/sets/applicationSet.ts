@@ -5,11 +5,12 @@ import type { Release } from '../../../api/release.ts';
 import type { ReleaseSet } from '../../../api/set.ts';
 import { isMap } from '../../objects/value.ts';
 import { ADVISED_GRACE } from '../../objects/advisedGrace.ts';
-import { importSource, whole, WITHOUT_FINALIZERS } from '../argo.ts';
+import { importSource, whole } from '../argo.ts';
+import { setSteps } from '../argoHandover.ts';
 import { withSignedGenerators } from '../argoSignatures.ts';
-import { APPLICATIONS, partName, partsOf } from '../argoSource.ts';
+import { partName, partsOf } from '../argoSource.ts';
 import { Fields, type Finding } from '../fields.ts';
-import { deleteStep, type Foreign, type Imported, type Surroundings } from '../imported.ts';
+import type { Foreign, Imported, Surroundings } from '../imported.ts';
 import { withoutSecrets } from '../secrets.ts';
 import { type Dialect, NO_GENERATORS, SERVER_ANNOTATION, type Translated, translated } from './generators.ts';
 import { Placeholders, TOKEN } from './placeholders.ts';
@@ -106,7 +107,7 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
       namespace,
     });
     const set = { apiVersion: API_VERSION, kind: 'ReleaseSet', metadata, spec: own };
-    const steps = { ...stepsOf(from), ...(keys.length > 0 && { prepare: keys }) };
+    const steps = { ...setSteps(from.object), ...(keys.length > 0 && { prepare: keys }) };
     findings.push({
       field: 'metadata.namespace',
       fate: 'note',
@@ -271,22 +272,6 @@ function specOf(
       overrides: overrides.map((one) => ({ when: one.when, values: placeholders.written(one.values) })),
     }),
     template: placeholders.written(template),
-  };
-}
-
-/** Its Applications are saved first: once it is deleted, nothing else says whose they were. While it exists, it removes any label from them. */
-function stepsOf({ object: { metadata } }: Foreign): Imported['steps'] {
-  const { name, namespace = '' } = metadata;
-  const kubectl = ['kubectl', '-n', namespace];
-  const file = `applications-of-${name}.json`;
-  const owned = `jsonpath={.items[?(@.metadata.ownerReferences[0].name=="${name}")]}`;
-  return {
-    remove: [
-      [...kubectl, 'get', APPLICATIONS, '-o', owned, '>', file],
-      [...deleteStep('applicationsets.argoproj.io', metadata), '--cascade=orphan'],
-      [...kubectl, 'patch', '-f', file, '--type', 'merge', '-p', JSON.stringify(WITHOUT_FINALIZERS)],
-      [...kubectl, 'delete', '-f', file],
-    ],
   };
 }
 
