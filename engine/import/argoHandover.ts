@@ -36,7 +36,7 @@ export function applicationSteps({ metadata }: KubeObject): Imported['steps'] {
 export function setSteps({ metadata }: KubeObject): Imported['steps'] {
   const { name, namespace = '' } = metadata;
   const kubectl = ['kubectl', '-n', namespace];
-  const file = `applications-of-${name}.json`;
+  const file = `applications-of-${namespace}_${name}.json`;
   const owned = `jsonpath={.items[?(@.metadata.ownerReferences[0].name=="${name}")]}`;
   return {
     detach: [

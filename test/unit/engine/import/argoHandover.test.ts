@@ -33,7 +33,7 @@ async function handoverOf(objects: KubeObject[], prefersSets = false): Promise<s
   const all = objects.map((object) => ({ object, file: '' }));
   const imported = importAll({ all, repository: undefined, typeAt: () => undefined, prefersSets });
   const text = await importText(imported, ['verify']);
-  const commands = text.matchAll(/^# +kubectl -n argocd (\w+) (?:-f|\S+argoproj\.io)(?: -o .* >)? (\S+)/gm);
+  const commands = text.matchAll(/^# +kubectl -n \S+ (\w+) (?:-f|\S+argoproj\.io)(?: -o .* >)? (\S+)/gm);
   return [...commands].map(([, verb, name]) => `${verb} ${name}`);
 }
 
@@ -55,7 +55,7 @@ test.for([
 });
 
 test('The Applications of a set that stays a set are listed once it makes no more', async () => {
-  const file = 'applications-of-sites.json';
+  const file = 'applications-of-argocd_sites.json';
   expect(await handoverOf([EAST, WEST, SITES], true)).toEqual([
     ...['patch sites', 'wait sites', `get ${file}`, `patch ${file}`, 'delete sites', `delete ${file}`],
   ]);
@@ -63,13 +63,19 @@ test('The Applications of a set that stays a set are listed once it makes no mor
 
 test.for([
   ['Releases', false, 'patch parent'],
-  ['sets', true, 'patch applications-of-top.json'],
+  ['sets', true, 'patch applications-of-argocd_top.json'],
 ] as const)('A parent that a set makes is stopped before its children, for %s', async ([, sets, stop]) => {
   const parent = application('parent', 'top', ['Application/child', 'ApplicationSet/sites']);
   const input = [application('child'), EAST, WEST, SITES, parent, set('top', ['parent'])];
   const commands = await handoverOf(input, sets);
   const some = ['wait top', stop, 'patch sites', 'patch child'];
   expect(commands.filter((one) => some.includes(one))).toEqual(some);
+});
+
+test('Sets of one name in two namespaces save their Applications in two files', async () => {
+  const other = { ...SITES, metadata: { name: 'sites', namespace: 'team' } };
+  const saved = (await handoverOf([SITES, other], true)).filter((one) => one.startsWith('get '));
+  expect(new Set(saved).size).toBe(2);
 });
 
 test('An Application that applies its own set is handed over', async () => {
