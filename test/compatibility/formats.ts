@@ -9,6 +9,7 @@ export const FORMATS = {
   4: '25950bff',
   5: '24fb06b8',
   6: '552744ea',
+  7: '4be9bd78',
 } as const;
 export type Format = keyof typeof FORMATS;
 

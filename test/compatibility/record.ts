@@ -18,6 +18,7 @@ import {
   playChartStates,
   playGrace,
   playReleases,
+  playRemoved,
   playRunningHook,
   playSet,
   playSetWithFleet,
@@ -80,6 +81,7 @@ async function play(cluster: ControlPlane): Promise<void> {
   if (format >= 4) await Promise.all([playChartStates(releases), playSet(api, releases)]);
   if (format >= 5) await Promise.all([playWaiting(releases), playSetWithFleet(api, releases)]);
   if (format >= 6) await Promise.all([playGrace(releases), playRunningHook(releases)]);
+  if (format >= 7) await playRemoved(api, releases);
   await createFleet(api, releases);
   const rollout = (
     version: string,

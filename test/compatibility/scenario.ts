@@ -236,6 +236,51 @@ export async function playGrace(stage: Stage): Promise<void> {
   await stage.until(({ status }) => status?.unpruned?.objects[0]?.for === 'Grace', name);
 }
 
+/**
+ * What keeps running in a grace: a Release that its parent has removed, with a Secret that it needs, and one that its set has removed.
+ * The parent has no grace of its own. A Secret from the source waits beside a claim.
+ */
+export async function playRemoved(api: ApiAccess, stage: Stage): Promise<void> {
+  const graced = { prune: { orphaned: true, grace: A_YEAR } };
+  const secret = (name: string) => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name } });
+  const database = (name: string) => sourceOf(deploymentIn({ wave: 0 }, name), claimOf(name));
+  const rest = (name: string) => sourceOf(configMapIn({ wave: 0 }, name));
+  const change = async (name: string, removed: string, syncPolicy: object, count: number) => {
+    await stage.create({ source: { inline: `${rest(name)}---\n${removed}` }, syncPolicy }, { name });
+    await stage.ready('Applied', name);
+    if (name === 'parent') await stage.ready('Applied', 'child');
+    await stage.inline(rest(name), name);
+    await stage.until(({ status }) => status?.unpruned?.count === count, name);
+  };
+  const content = { variablesFrom: [{ kind: 'Secret', name: 'of-child' }] };
+  const child = {
+    ...{ apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'child' } },
+    spec: { source: { inline: database('child') }, content, syncPolicy: graced },
+  };
+  await change('parent', sourceOf(secret('of-child'), child), { prune: { orphaned: true } }, 2);
+  const reader = database('beside').replace('"image":', '"envFrom":[{"secretRef":{"name":"key"}}],"image":');
+  await change('beside', `${reader}---\n${sourceOf(secret('key'))}`, graced, 2);
+
+  const sets = `/apis/${API_VERSION}/namespaces/${stage.namespace}/releasesets`;
+  const generators = (...names: string[]) => [
+    { as: 'app', list: names.map((name) => ({ name, text: database(name) })) },
+  ];
+  await api.must('POST', sets, {
+    ...{ apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'stores' } },
+    spec: {
+      generators: generators('member', 'former'),
+      template: {
+        metadata: { name: '<< app.name >>' },
+        spec: { source: { inline: '<< app.text >>' }, syncPolicy: graced },
+      },
+      prune: { orphaned: true },
+    },
+  });
+  for (const name of ['member', 'former']) await stage.ready('Applied', name);
+  await api.must('PATCH', `${sets}/stores`, { spec: { generators: generators('member') } });
+  await api.waitForNamed(sets, 'stores', ({ status }) => 'graces' in (status as object));
+}
+
 /** A Release whose preSync hook is still running. */
 export async function playRunningHook(stage: Stage): Promise<void> {
   const name = 'migrating';

@@ -25,7 +25,7 @@ function withClocksRestarted(line: string): string {
 }
 
 // The tests of a format continue each other, as the days after an upgrade do.
-describe.each<Format>(sized({ short: [6], long: [1, 2, 3, 4, 5] }))(
+describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
   'After an upgrade from format %i',
   (format) => {
     const namespace = namespaceOf(format);

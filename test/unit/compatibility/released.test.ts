@@ -4,7 +4,7 @@ import { recordedLines } from '../../compatibility/formats.ts';
 import { interfaceOf } from '../../compatibility/interface.ts';
 import { ROOT } from '../../support/pages.ts';
 
-test.each([2, 3, 4, 5, 6] as const)(
+test.each([2, 3, 4, 5, 6, 7] as const)(
   'Each command, flag, annotation, reason and metric of format %i still exists',
   async (format) => {
     const current = new Set(await interfaceOf(ROOT));
