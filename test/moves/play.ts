@@ -222,7 +222,10 @@ class Play {
 
   async #list(paths: readonly string[]): Promise<KubeObject[]> {
     const lists = await Promise.all(paths.map((path) => this.#cluster.api.must('GET', path)));
-    return lists.flatMap(({ items }) => items as KubeObject[]);
+    // The items of a built-in type have no kind.
+    return lists.flatMap(({ kind, items }) =>
+      (items as KubeObject[]).map((item) => ({ ...item, kind: String(kind).replace(/List$/, '') })),
+    );
   }
 
   /** The Release may have changed or gone meanwhile. */
