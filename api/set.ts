@@ -2,7 +2,7 @@ import type { Static } from 'typebox';
 import { registryIdentity } from './identity.ts';
 import { fleetVersion, rolloutSettings } from './fleet/fleet.ts';
 import { commonStatus, labelSelector, leaseStatus, secretRef } from './fragments.ts';
-import { graces } from './inventory.ts';
+import { graces, leftData } from './inventory.ts';
 import { type KindDefinition, AGE, column, ofCondition } from './kind.ts';
 import { DEFAULTS, MAX_ELEMENTS, MAX_NAMED_BY_SET } from './limits.ts';
 import { commitStatuses, receiverOf } from './notifications.ts';
@@ -215,6 +215,7 @@ const status = object('Observed state of the set; written only by the controller
     ),
   ),
   graces,
+  leftData,
   commits: commitStatuses,
   hasFailed: optional(boolean('The set has failed, and has not been ready since.')),
 });

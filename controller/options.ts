@@ -207,7 +207,7 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
   --dashboard-url URL  notifications and statuses of commits link to the shared dashboard at this address
   --concurrency N      Releases to reconcile in parallel (default 8); a small one counts as 1/32
   --prune-wait DURATION
-                       how long an object without data, or the deletion of a Release, waits for another Release that
+                       how long a prune, or the deletion of a Release, waits for another Release that
                        cannot say whether it wants the object (default ${formatDuration(PRUNE_WAIT_MS)})
   --render-memory SIZE memory of helm or kustomize for one source (default 512Mi)
   --render-time DURATION

@@ -31,7 +31,8 @@ const MADE = [
 ];
 
 export interface UserSearch {
-  release: Release;
+  /** Its hooks do not count while it is being deleted. */
+  release?: Release;
   namespace: string;
   /** The objects whose users are wanted. */
   used: readonly LeavingEntry[];
@@ -80,7 +81,7 @@ async function usersAmong(
     allClaims.some(({ name }) => isFromTemplates(object, name));
   // No inventory lists a hook, so one that hangs would keep the objects of its deleted Release for ever.
   const isOwnHook = (object: KubeObject): boolean =>
-    release.metadata.deletionTimestamp !== undefined && wasHook(object) && isOwnedBy(object, release);
+    release?.metadata.deletionTimestamp !== undefined && wasHook(object) && isOwnedBy(object, release);
   const describe = async (object: KubeObject): Promise<User[]> => {
     const owners = await nearby.ownersOf(object);
     const user = [object, ...owners.live].some(isOwnHook) ? undefined : asUser(object, owners, allClaims);

@@ -38,7 +38,12 @@ export async function readWhy(
   const [release] = await asShown(session, [await getRelease(session, name)] as const, warn);
   const inventory = await readInventory(session, release);
   const known = whyReport(release, inventory, now());
-  const report = { ...known, warnings: [...known.warnings, ...(await leftNamespaces(session, release))] };
+  const { leftData } = release.status ?? {};
+  const left = [
+    ...(await leftNamespaces(session, release)),
+    ...(leftData === undefined ? [] : await (await import('./leftData.ts')).leftDataLines(session, leftData)),
+  ];
+  const report = { ...known, warnings: [...known.warnings, ...left] };
   if (report.objects.length === 0) return report;
   const hide = await hidingFor(session, release);
   return await withTarget(session, release, (target) => withPods(target, report, { logs, hide })).catch(

@@ -46,7 +46,7 @@ interface Open {
 export class Questions {
   /** The changes of specs and sources in this shard. After a start, each may have changed. */
   readonly unread = new UnreadChanges();
-  /** How long an object without data waits for an answer. */
+  /** How long an object waits for an answer. */
   readonly limitMs: number;
   readonly #wake: (release: string, delayMs?: number) => void;
   readonly #questions = new Map<string, Question>();

@@ -20,8 +20,6 @@ export interface KnownRender extends RenderOrigin {
   wantedObjects: WantedObjects;
   /** By `performance.now()`. */
   renderedMs: number;
-  /** The digests of the files that it has read, by the name of the input, as far as they were needed. */
-  files: Map<string, string>;
 }
 
 /** The last render of each Release, as far as a prune of another one needs it. */
@@ -45,7 +43,7 @@ export class WantedObjectsCache {
     const id = idOf(release);
     const before = this.#known.get(id)?.wantedObjects;
     const wantedObjects = before?.renderRef === rendered.renderRef ? before : wantedObjectsOf(rendered);
-    this.#known.set(id, { ...origin, wantedObjects, renderedMs: performance.now(), files: new Map() });
+    this.#known.set(id, { ...origin, wantedObjects, renderedMs: performance.now() });
   }
 }
 

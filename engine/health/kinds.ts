@@ -1,6 +1,8 @@
-import { healthyByItself } from './assessment.ts';
+import { GROUP } from '../../api/group.ts';
+import { healthy, healthyByItself } from './assessment.ts';
 import { anyKind } from './anyKind.ts';
 import { argoRollout } from './argoRollout.ts';
+import { readConditions } from './conditions.ts';
 import { gateway, gatewayClass, policy, route } from './gateway.ts';
 import {
   apiService,
@@ -19,6 +21,12 @@ import { cronJob, daemonSet, deployment, job, replicaSet, statefulSet } from './
 
 /** Health of kinds that are healthy as soon as they exist. */
 const plain: HealthCheck = () => healthyByItself('exists');
+
+/** The version of a child with an undecided prune has not failed, so its parent must not take it back at the deadline. */
+const childRelease: HealthCheck = (subject) =>
+  readConditions(subject.status).some(({ type, reason }) => type === 'Ready' && reason === 'PruneUndecided')
+    ? healthy('its version runs, and a removed resource waits for a decision')
+    : anyKind(subject);
 
 export interface KindRule {
   judge: HealthCheck;
@@ -52,6 +60,7 @@ const RULES: Readonly<Record<string, KindRule>> = {
   'policy/PodDisruptionBudget': { judge: podDisruptionBudget, observes: true },
   'apiextensions.k8s.io/CustomResourceDefinition': { judge: customResourceDefinition },
   'apiregistration.k8s.io/APIService': { judge: apiService },
+  [`${GROUP}/Release`]: { judge: childRelease, isUnknown: true },
   'argoproj.io/Rollout': { judge: argoRollout, isUnknown: true },
   [`${GATEWAY}/GatewayClass`]: { judge: gatewayClass },
   [`${GATEWAY}/Gateway`]: { judge: gateway },

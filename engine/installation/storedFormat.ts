@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { valueAt } from '../objects/pointer.ts';
 
 /** For each format after the first, a field of the status of Releases that its CRD was the first to have. */
-const FIRST_FIELDS = ['attempt', 'lease', 'contentType', 'removedReleases', 'graces', 'overlaps'];
+const FIRST_FIELDS = ['attempt', 'lease', 'contentType', 'removedReleases', 'graces', 'overlaps', 'leftData'];
 
 /** @returns undefined if the CRD of Releases is not among them */
 export function storedFormatOf(crds: Iterable<KubeObject>): number | undefined {

@@ -85,6 +85,7 @@ const MEANINGS: Readonly<Record<ReadyReason, Meaning>> = {
   Degraded: { state: 'Degraded', cause: 'Health', failure: 'OutOfTime', final: 'No', fleet: 'No' },
   AssessmentUnknown: { state: 'Unknown', cause: 'Assessment', failure: 'No', final: 'No', fleet: 'No' },
   PruneFailed: { state: 'Failed', cause: 'Prune', failure: 'Yes', final: 'No', fleet: 'No' },
+  PruneUndecided: { state: 'Waiting', cause: 'Prune', failure: 'ForCommands', final: 'No', fleet: 'No' },
   UnexpectedError: { state: 'Failed', cause: 'Controller', failure: 'Yes', final: 'No', fleet: 'No' },
 };
 

@@ -167,15 +167,23 @@ spec:
                             maxLength: 64
                           after:
                             type: string
-                            description: The last revision that had the object.
+                            description: Only formats 5 to 7 have written it.
                             maxLength: 1024
                           by:
                             type: string
-                            description: The first applied revision without it.
+                            description: Only formats 5 to 7 have written it.
                             maxLength: 1024
                           goesBack:
                             type: boolean
                             description: If true, a rollback or a pin has removed it.
+                          generated:
+                            type: boolean
+                            description: Whether it is a Secret whose values a chart may have generated or looked up. Formats before 8 do not have the field.
+                          notBefore:
+                            type: string
+                            description: The end of a wait that began before format 8. Only a user ends it earlier.
+                            format: date-time
+                            maxLength: 64
                           graceFrom:
                             type: string
                             description: When its grace began. Any Release may take it from then on.
@@ -197,7 +205,9 @@ spec:
                                   - Object
                                   - Grace
                                   - Claim
-                                description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, another Object that waits, the end of its Grace, or a Claim whose workload has read it."
+                                  - Decision
+                                  - Pruning
+                                description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, or another Object that waits. Data waits with Grace, a resource of an unknown kind for a Decision, and a password beside a Claim that stays. Pruning means that prune.orphaned is off."
                               why:
                                 type: string
                                 description: The reason, for people.

@@ -2290,7 +2290,7 @@ spec:
                           x-kubernetes-list-type: atomic
                         grace:
                           type: string
-                          description: "How long storage that has left the render waits before it is deleted. A parent or set waits as long before it deletes a Release with storage. Default: 0s."
+                          description: Data is deleted this long after it has left the render. With 0s, it is also deleted with the Release. If absent, data waits for `kubectl convoy release prune`.
                           pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                           maxLength: 32
                           x-kubernetes-validations:
@@ -3095,6 +3095,15 @@ spec:
                             description: Kinds that the templates of a stored output may look up. An edit of such an object is shown to the chart before it is corrected.
                             maxItems: 20
                             x-kubernetes-list-type: atomic
+                          steadySecrets:
+                            type: array
+                            items:
+                              type: string
+                              description: A name, or * for all.
+                              maxLength: 253
+                            description: The Secrets whose values come from the input alone. All others count as generated or looked up, and so as data.
+                            maxItems: 100
+                            x-kubernetes-list-type: atomic
                           missingTypes:
                             type: array
                             items:
@@ -3490,12 +3499,12 @@ spec:
                         format: date-time
                         maxLength: 64
                     description: One Release.
-                  description: The Releases that it has removed, and that wait for their grace. They keep running, and others may take their objects.
+                  description: The Releases that format 6 or 7 has removed, and that keep running until their grace is over. Only a set still reads it.
                   maxItems: 10000
                   x-kubernetes-list-type: atomic
                 removedBy:
                   type: string
-                  description: Set while the last version stands in for the source, because this parent or set has removed the Release and waits for its grace.
+                  description: Only formats 6 and 7 have written it.
                   maxLength: 512
                 replaced:
                   type: object
@@ -3512,7 +3521,7 @@ spec:
                       description: When the change was first seen.
                       format: date-time
                       maxLength: 64
-                  description: The last change of the render. A prune finds by it which other Releases the same commits have touched.
+                  description: The last change of the render. The objects that it removes leave together.
                 unpruned:
                   type: object
                   required:
@@ -3548,7 +3557,9 @@ spec:
                               - Object
                               - Grace
                               - Claim
-                            description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, another Object that waits, the end of its Grace, or a Claim whose workload has read it."
+                              - Decision
+                              - Pruning
+                            description: "What it waits for: the Answer of another Release, the Handover to one, the Confirmation of a user, a Workload that names it, or another Object that waits. Data waits with Grace, a resource of an unknown kind for a Decision, and a password beside a Claim that stays. Pruning means that prune.orphaned is off."
                           why:
                             type: string
                             description: The reason, for people.
@@ -3598,7 +3609,7 @@ spec:
                         description: What both need, and the command that ends the grace.
                         maxLength: 2048
                     description: One such pair.
-                  description: Set on a removed Release that still runs, on its parent, and on each Release that has begun to mount its claim or needs its port.
+                  description: Only format 7 has written it.
                   maxItems: 10
                   x-kubernetes-list-type: atomic
                 leftNamespaces:
@@ -3624,6 +3635,61 @@ spec:
                         maxLength: 4096
                     description: One Namespace.
                   description: The last Namespaces that a prune has left because of objects in them. They may have been deleted since.
+                  maxItems: 10
+                  x-kubernetes-list-type: atomic
+                leftData:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - name
+                      - namespace
+                      - objects
+                    properties:
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 253
+                      namespace:
+                        type: string
+                        description: Its namespace.
+                        maxLength: 63
+                      cluster:
+                        type: string
+                        description: Its Cluster, if it had one.
+                        maxLength: 317
+                      objects:
+                        type: array
+                        items:
+                          type: object
+                          required:
+                            - group
+                            - kind
+                            - namespace
+                            - name
+                          properties:
+                            group:
+                              type: string
+                              description: API group.
+                              maxLength: 253
+                            kind:
+                              type: string
+                              description: Kind.
+                              maxLength: 63
+                            namespace:
+                              type: string
+                              description: Namespace.
+                              maxLength: 63
+                            name:
+                              type: string
+                              description: Name.
+                              maxLength: 253
+                          description: One object.
+                        description: The first of the objects.
+                        maxItems: 20
+                        x-kubernetes-list-type: atomic
+                    description: One Release.
+                  description: The data that the last removed Releases have left. It may have been deleted or adopted since.
                   maxItems: 10
                   x-kubernetes-list-type: atomic
                 awaited:

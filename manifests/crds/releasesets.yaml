@@ -1184,8 +1184,63 @@ spec:
                         format: date-time
                         maxLength: 64
                     description: One Release.
-                  description: The Releases that it has removed, and that wait for their grace. They keep running, and others may take their objects.
+                  description: The Releases that format 6 or 7 has removed, and that keep running until their grace is over. Only a set still reads it.
                   maxItems: 10000
+                  x-kubernetes-list-type: atomic
+                leftData:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - name
+                      - namespace
+                      - objects
+                    properties:
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 253
+                      namespace:
+                        type: string
+                        description: Its namespace.
+                        maxLength: 63
+                      cluster:
+                        type: string
+                        description: Its Cluster, if it had one.
+                        maxLength: 317
+                      objects:
+                        type: array
+                        items:
+                          type: object
+                          required:
+                            - group
+                            - kind
+                            - namespace
+                            - name
+                          properties:
+                            group:
+                              type: string
+                              description: API group.
+                              maxLength: 253
+                            kind:
+                              type: string
+                              description: Kind.
+                              maxLength: 63
+                            namespace:
+                              type: string
+                              description: Namespace.
+                              maxLength: 63
+                            name:
+                              type: string
+                              description: Name.
+                              maxLength: 253
+                          description: One object.
+                        description: The first of the objects.
+                        maxItems: 20
+                        x-kubernetes-list-type: atomic
+                    description: One Release.
+                  description: The data that the last removed Releases have left. It may have been deleted or adopted since.
+                  maxItems: 10
                   x-kubernetes-list-type: atomic
                 commits:
                   type: array

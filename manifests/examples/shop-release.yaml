@@ -25,5 +25,3 @@ spec:
   syncPolicy:
     prune:
       orphaned: true
-      # Storage that leaves the manifests is deleted only after a day, so a revert gets it back.
-      grace: 24h

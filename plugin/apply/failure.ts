@@ -58,11 +58,14 @@ export function failureOf({ release, causes }: RolloutView, verdict: string, adv
   const tried = (release.spec.pin && pin) ?? (isTakenBack(release) ? rollout : lastAttempted);
   const subject = isJudged ? versionName(release, tried?.renderRef) : 'the rollout';
   const isGone = /^(?:Superseded|the Release was deleted)/.test(verdict);
+  const isUndecided = verdict.startsWith('PruneUndecided');
   return {
-    what: `${subject} of ${name} in ${namespace} has failed`,
+    what: isUndecided
+      ? `${subject} of ${name} in ${namespace} runs, but the Release is not ready`
+      : `${subject} of ${name} in ${namespace} has failed`,
     why: causeLines(release, verdict, causes),
     log: logLines(causes),
-    now: isGone ? [] : [runningText(release, isJudged)],
+    now: isGone || isUndecided ? [] : [runningText(release, isJudged)],
     next: advice.next(release) ?? (verdict.includes(ON_DELETE) ? NOT_REPLACED : nextStep(release, advice)),
   };
 }
@@ -138,6 +141,7 @@ function nextStep(release: Release, { isLocal, retries }: Advice): string {
   const { metadata, status = {} } = release;
   const named = `${metadata.name} -n ${metadata.namespace ?? ''}`;
   const { reason } = readinessOf(release);
+  if (reason === 'PruneUndecided') return `to see the choices: kubectl convoy release why ${named}`;
   const facts = remedyFactsOf(release);
   const lead = HAS_COMMAND[facts.lacksSourceRights === true ? 'AccessDenied' : reason];
   const command = remedyFor(reason, facts).find((line) => line.startsWith('kubectl '));

@@ -10,9 +10,7 @@ import { MAX_PATTERNS, withoutBraces } from '../../engine/source/pathPatterns.ts
 import { withFoldersAbove } from '../../engine/source/paths.ts';
 import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { type SourceTree, treeOf } from '../read/tree.ts';
-import { objectsNamedIn } from './named.ts';
 import { digestOfReads, type Reads, typeAt } from './reads.ts';
-import { type Rest, restOf } from './rest.ts';
 
 interface Patterns {
   include: readonly string[];
@@ -24,8 +22,6 @@ export type Question =
   | { type: string }
   | { folders: Patterns }
   | { files: Patterns }
-  | { named: Reads }
-  | { outside: readonly Reads[] }
   | { reads: readonly Reads[] };
 
 export interface Elements {
@@ -37,11 +33,9 @@ export interface Elements {
 /** For `reads`, an empty digest means that it is not known which files are read. */
 export type AnswerTo<Q> = Q extends { type: string }
   ? KnownType
-  : Q extends { reads: unknown } | { named: unknown }
+  : Q extends { reads: unknown }
     ? string[]
-    : Q extends { outside: unknown }
-      ? Rest
-      : Elements;
+    : Elements;
 
 /** Characters of the files of one generator. */
 const MAX_DATA = 8 * 1024 * 1024;
@@ -57,8 +51,6 @@ export async function answerTo<Q extends Question>(tree: SourceTree, question: Q
 
 async function anyAnswerTo(tree: SourceTree, question: Question): Promise<AnswerTo<Question>> {
   if ('type' in question) return typeAt(tree, question.type);
-  if ('named' in question) return await objectsNamedIn(tree, question.named);
-  if ('outside' in question) return await restOf(tree, question.outside);
   if ('reads' in question) {
     const digests: string[] = [];
     for (const reads of question.reads) digests.push(await digestOfReads(tree, reads).catch(unknownReads));

@@ -9,7 +9,7 @@ export interface Commit {
   hold?: { folder: Folder; by: 'suspend' | 'pin' };
   /** Whether the next commit comes as soon as one Release has seen this one. */
   isHasty: boolean;
-  /** The objects and Releases that no Release has wanted for a while. Only a grace or a workload protects them. */
+  /** The objects and Releases that no Release has wanted for a while. Only data and what a workload uses outlast that. */
   unwanted: string[];
 }
 

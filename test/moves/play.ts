@@ -9,17 +9,25 @@ import { WAIT_LIMIT_MS } from '../controlplane/limits.ts';
 import { condition, Releases } from '../integration/controller/fixture.ts';
 import { GitServer } from '../sources/gitServer.ts';
 import { Repository } from '../sources/repository.ts';
+import type { useConvoy } from '../integration/plugin/plugin.ts';
 import { releasesPath } from '../support/releases.ts';
 import type { Commit } from './histories.ts';
 import { COLLECTIONS, filesOf, rootsOf, SET, type Site, thingsOf, type Tree } from './repository.ts';
-import { type Live, mayStay, Truths } from './truths.ts';
+import { isData, type Live, mayStay, Truths } from './truths.ts';
+
+type Convoy = ReturnType<typeof useConvoy>;
 
 /**
- * Plays a history, and judges it by Git alone: nothing is lost (truths.ts), and in the end the cluster has what Git has. No history
+ * Plays a history, and judges it by Git alone: nothing is lost (truths.ts), and in the end the cluster has what Git has, once
+ * the team has deleted the data that waits or is left. No history
  * lasts as long as the time limit of a prune, so what is in Git keeps its UID whatever its kind.
  * @returns the faults; none if there are none
  */
-export async function faultsIn(cluster: Cluster, history: readonly Commit[]): Promise<string[]> {
+export async function faultsIn(
+  cluster: Cluster,
+  convoy: Convoy,
+  history: readonly Commit[],
+): Promise<string[]> {
   const repository = await Repository.create();
   const ca = await cluster.authority();
   const server = await GitServer.start(repository.root, { ca });
@@ -29,7 +37,10 @@ export async function faultsIn(cluster: Cluster, history: readonly Commit[]): Pr
     await releases.createSecret('login', { 'ca.crt': ca.pem });
     await releases.createSecret('own-login', { 'ca.crt': ca.pem, username: namespace, password: 'made-up' });
   }
-  const play = new Play(cluster, repository, { url: `${server.url}/${repository.name}/.git`, namespaces });
+  const play = new Play(cluster, convoy, repository, {
+    url: `${server.url}/${repository.name}/.git`,
+    namespaces,
+  });
   try {
     for (const [index, commit] of history.entries()) {
       const faults = await play.commit(commit, {
@@ -63,13 +74,15 @@ const CALM_LOOKS = 8;
 
 class Play {
   readonly #cluster: Cluster;
+  readonly #convoy: Convoy;
   readonly #repository: Repository;
   readonly #site: Site;
   readonly #truths = new Truths();
   /** The names of what the pipeline has applied. */
   readonly #applied = new Set<string>();
 
-  constructor(cluster: Cluster, repository: Repository, site: Site) {
+  constructor(cluster: Cluster, convoy: Convoy, repository: Repository, site: Site) {
+    this.#convoy = convoy;
     this.#cluster = cluster;
     this.#repository = repository;
     this.#site = site;
@@ -85,9 +98,32 @@ class Play {
     const id = await this.#repository.commit(filesOf(tree, this.#site));
     if (!isFirst && !isLast) await this.#untilCalm(isHasty ? id : undefined);
     await this.#runPipeline(tree);
-    return isFirst || isLast
-      ? await this.#untilLikeGit(commit, id)
-      : this.#truths.lossesAfter(commit, await this.#live());
+    if (!isFirst && !isLast) return this.#truths.lossesAfter(commit, await this.#live());
+    const faults = await this.#untilLikeGit(commit, id, false);
+    return isLast && faults.length === 0 ? await this.#untilLikeGit(commit, id, true) : faults;
+  }
+
+  /** Does what the statuses and `doctor` advise, but spares the passwords of a claim that stays. */
+  async #deleteData(releases: readonly Release[], live: Live): Promise<void> {
+    for (const { metadata, status } of releases) {
+      const waiting = (status?.unpruned?.objects ?? []).filter(
+        (one) => ['Grace', 'Claim'].includes(one.for) && !mayStay(one.object.split(' ')[1] ?? '', live),
+      );
+      const words = waiting.map(({ object }) => object.split(' ', 2).join('/'));
+      // Its exit code does not count: the grace may have ended meanwhile.
+      if (words.length > 0)
+        await this.#convoy(['release', 'prune', metadata.name, ...words, '-n', metadata.namespace ?? '']);
+    }
+    const { findings } = JSON.parse((await this.#convoy(['doctor', '-o', 'json'])).stdout) as {
+      findings: { fix: string[] }[];
+    };
+    const [namespace = ''] = this.#site.namespaces;
+    const left = findings
+      .flatMap(({ fix }) => fix)
+      .filter((line) => line.startsWith('kubectl delete ') && line.endsWith(` -n ${namespace}`))
+      .flatMap((line) => line.split(' ').slice(2, -2))
+      .filter((word) => !word.startsWith('secret/') || !mayStay(word.slice('secret/'.length), live));
+    if (left.length > 0) await this.#cluster.kubectl('delete', ...left, '-n', namespace);
   }
 
   /** Creates the new Releases without a parent. It comes when the others have dealt with the commit. */
@@ -160,8 +196,11 @@ class Play {
     }
   }
 
-  /** Resumes and unpins all Releases. One that does not look for commits gets a sync request, in place of its interval. */
-  async #untilLikeGit(last: Commit, commit: string): Promise<string[]> {
+  /**
+   * Resumes and unpins all Releases. One that does not look for commits gets a sync request, in place of its interval.
+   * @param isTold the team deletes the data that is not in Git. Until then, that may stay
+   */
+  async #untilLikeGit(last: Commit, commit: string, isTold: boolean): Promise<string[]> {
     const { tree } = last;
     const annotations = { 'convoy.kumodo.io/sync': JSON.stringify({ id: commit }) };
     const wanted = new Map([
@@ -184,17 +223,16 @@ class Play {
       // The claim of a late Release must have arrived before its grace ends.
       const hasArrived = thingsOf(tree).every(({ name }) => isAsWanted(name, live));
       if (hasArrived) await this.#shortenGraces(tree, releases);
-      const losses = this.#truths.lossesAfter(last, live);
+      const losses = this.#truths.lossesAfter(last, live, isTold);
+      const stays = (name: string) => mayStay(name, live) || (!isTold && isData(name, live));
       const isDone = (one: Release) =>
         condition(one, 'Ready')?.status === 'True' &&
-        (one.status?.unpruned?.objects ?? []).every(({ object }) =>
-          mayStay(object.split(' ')[1] ?? '', live),
-        ) &&
+        (one.status?.unpruned?.objects ?? []).every(({ object }) => stays(object.split(' ')[1] ?? '')) &&
         // A set gives a member only the commits that change it.
         (one.spec.source.git?.commit !== undefined || one.status?.source?.revision.includes(commit) === true);
       const open = [
         ...[...live.keys()]
-          .filter((name) => !wanted.has(name) && !mayStay(name, live))
+          .filter((name) => !wanted.has(name) && !stays(name))
           .map((name) => `${name} has left Git, and stays`),
         ...[...wanted]
           .filter(([name]) => !isAsWanted(name, live))
@@ -203,6 +241,7 @@ class Play {
       ];
       if (losses.length > 0) return losses;
       if (open.length === 0 || performance.now() > until) return open;
+      if (isTold) await this.#deleteData(releases, live);
     }
   }
 

@@ -1,4 +1,3 @@
-import { RELEASE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Commit } from './histories.ts';
 import { DATABASE, thingsOf, WEB } from './repository.ts';
@@ -8,47 +7,59 @@ export type Live = ReadonlyMap<string, KubeObject>;
 
 const USED = [DATABASE.claim, DATABASE.secret];
 
+/** The Secrets that a chart may generate. The data on the claim of the database needs both. */
+export const PASSWORDS = [DATABASE.secret, WEB.key];
+
 /** What must hold after each commit. It knows Git, and what it has seen on the cluster before. */
 export class Truths {
   /** Each object as it was first seen. */
   readonly #first = new Map<string, KubeObject>();
+  /** A plain folder has had the key of the web server, whose values were then those of Git. */
+  #isKeyOfGit = false;
 
-  lossesAfter({ tree, unwanted }: Commit, live: Live): string[] {
+  /** @param isTold the team has begun to delete the data that is not in Git */
+  lossesAfter({ tree, unwanted }: Commit, live: Live, isTold = false): string[] {
     for (const [name, object] of live) if (!this.#first.has(name)) this.#first.set(name, object);
+    const things = thingsOf(tree);
+    const { folder } = things.find(({ name }) => name === WEB.key) ?? {};
+    this.#isKeyOfGit ||= tree.folders.some(({ name, isChart }) => name === folder && !isChart);
     const isLost = (name: string) => {
       const { uid, deletionTimestamp } = live.get(name)?.metadata ?? {};
       return uid !== this.#first.get(name)?.metadata.uid || deletionTimestamp !== undefined;
     };
-    const inGit = [...thingsOf(tree), ...tree.folders].map(({ name }) => name);
+    const hasOtherValue = (name: string) =>
+      new Set([live, this.#first].map((all) => JSON.stringify(all.get(name)?.['data']))).size > 1;
+    const inGit = [...things, ...tree.folders].map(({ name }) => name);
     const late = [...unwanted, ...(unwanted.includes(DATABASE.claim) ? Object.values(WEB) : [])];
     const wanted = inGit.filter((name) => !late.includes(name));
+    // The last commit ends the grace.
+    const mustStay = (name: string) => inGit.includes(name) || !(isTold || tree.grace === '1s');
     const claims = [...this.#first].flatMap(([name, { kind }]) =>
       kind === 'PersistentVolumeClaim' ? name : [],
     );
-    // The last commit ends the grace.
-    const inGrace = claims.filter((name) => tree.grace === '1h' || (tree.grace && inGit.includes(name)));
-    const passwords = [live, this.#first].map((all) => JSON.stringify(all.get(DATABASE.secret)?.['data']));
     return [
       ...wanted.filter(isLost).map((name) => `${name} is in Git, and was deleted`),
       ...(wanted.includes(DATABASE.workload) ? USED : [])
         .filter(isLost)
         .map((name) => `${name} is in use, and was deleted`),
-      ...inGrace.filter(isLost).map((name) => `${name} was deleted in its grace`),
-      ...(inGrace.includes(DATABASE.claim) && isLost(WEB.key)
-        ? [`${DATABASE.claim} has lost the key of its data`]
-        : []),
-      ...(isLost(DATABASE.claim) || passwords[0] === passwords[1]
-        ? []
-        : [`${DATABASE.claim} has lost its password`]),
+      ...claims
+        .filter((name) => mustStay(name) && isLost(name))
+        .map((name) => `${name} has data, and was deleted unasked`),
+      ...PASSWORDS.filter((name) => name !== WEB.key || !this.#isKeyOfGit)
+        .filter((name) => hasOtherValue(name) && (mustStay(name) || !isLost(DATABASE.claim)))
+        .map((name) => `${name} has lost its generated value`),
     ];
   }
 }
 
+/** Whether an object that has left Git may be on the cluster before the team deletes its data. */
+export function isData(name: string, live: Live): boolean {
+  const { kind, data } = live.get(name) ?? ({} as Partial<KubeObject>);
+  return kind === 'PersistentVolumeClaim' || (PASSWORDS.includes(name) && data !== undefined);
+}
+
 /** Whether an object that has left Git may be on the cluster in the end. */
 export function mayStay(name: string, live: Live): boolean {
-  if (!USED.includes(name)) return false;
-  const isPassword = name === DATABASE.secret && live.has(DATABASE.claim);
-  // A deleted Release has left it while it was in use.
-  const hasOwner = live.has(live.get(name)?.metadata.labels?.[RELEASE_LABEL] ?? '');
-  return live.has(DATABASE.workload) || isPassword || !hasOwner;
+  const isPassword = PASSWORDS.includes(name) && isData(name, live) && live.has(DATABASE.claim);
+  return isPassword || (USED.includes(name) && live.has(DATABASE.workload));
 }

@@ -1,6 +1,7 @@
 import {
   ANNOTATION_DOCS,
   type AnnotationDoc,
+  LEFT_BY_LABEL,
   MANAGED_BY,
   MANAGED_BY_LABEL,
   RELEASE_LABEL,
@@ -215,6 +216,8 @@ function labels(): string {
 
 Convoy writes \`${RELEASE_LABEL}\` and \`${RELEASE_NAMESPACE_LABEL}\` on every object that it applies, and \`${MANAGED_BY_LABEL}: ${MANAGED_BY}\` if the
 render does not set this label. A name that is too long for a label value is shortened to its first 54 characters, \`-\`, and 8 hex digits of its SHA-256.
+
+Data that a deleted Release has left gets \`${LEFT_BY_LABEL}\` with the name of that Release, until another Release applies it.
 `;
 }
 

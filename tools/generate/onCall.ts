@@ -124,11 +124,10 @@ const PRUNE_WAITING: Reason = {
 
 | the line says | what to do |
 |---|---|
-| \`prune.grace\` keeps it | Nothing. It is deleted at the time in the line. |
-| an automatic rollback may still need it | Nothing. It is deleted when the new version has passed its hooks and its probation. If that version needs it gone, run the command. |
+| it has data, its operator would delete data, or no source has its values | If nobody needs the data, run the command. |
+| a claim or database may need its values | This Secret goes with that data. If that data stays, name the Secret: \`release prune shop secret/login\`. |
+| \`prune.orphaned\` is not true | Run the command, or turn pruning on. |
 | \`prune.confirm\` lists its kind | Run the command. |
-| it has left with storage, whose data may need it | Nothing. It goes with that storage. |
-| a claim stays, and its workload has read this Secret | If you no longer need the data, delete the claim. The Secret then goes too. |
 | a workload or render names it | Add the object to the source of a Release, or remove it from the workload. To delete it anyway, name it: \`release prune shop secret/login\`. |
 | a Release may want it | Fix that Release, so that it can answer. |
 | it is handed over | Find out why the other Release does not apply it: \`release why\`. |

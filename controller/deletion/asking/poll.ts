@@ -32,8 +32,6 @@ export interface NoAnswer {
   isNew?: boolean;
   /** The Releases and sets that it has not applied yet. */
   coming?: readonly KubeObject[];
-  /** It cannot be rendered, and has made Releases before. */
-  isCreator?: boolean;
   /** The branch or tag that it has followed is gone, so nothing can have moved to it. */
   isClosed?: boolean;
 }
@@ -104,7 +102,6 @@ export class Poll {
       const due = near.filter((one): one is Release => !isReleaseSet(one) && !asked.has(idOf(one)));
       if (due.length === 0) break;
       for (const one of due) asked.add(idOf(one));
-      this.#reader.files.peers = due;
       const isAlone = !near.some((one) => !this.#isAsker(one) && sharesRepository(one, this.#run.release));
       await pMap(due, (other) => this.#read(other, isAlone), { concurrency: AT_ONCE });
     }
@@ -217,15 +214,7 @@ export class Poll {
     }
     if (wantedObjects === undefined)
       return isCreator || this.#hasTarget(from)
-        ? [
-            {
-              kind: 'no answer',
-              from,
-              why: NOT_RENDERED,
-              isCreator,
-              isClosed: this.#closed.has(from.metadata.uid),
-            },
-          ]
+        ? [{ kind: 'no answer', from, why: NOT_RENDERED, isClosed: this.#closed.has(from.metadata.uid) }]
         : [];
     const replies: Reply[] = this.#hasTarget(from) ? [{ kind: 'rendered', from, wants: wantedObjects }] : [];
     if (this.#run.services.others.targetOf(from) !== HOME || this.#run.services.command !== undefined)

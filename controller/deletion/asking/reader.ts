@@ -31,7 +31,6 @@ import { NOT_A_RELEASE } from '../../source/remoteSources.ts';
 import { intervalMs } from '../../release/outcome/result.ts';
 import { renderSource } from '../../release/rendering/render.ts';
 import { stepsFor } from '../../release/rendering/source.ts';
-import { FileDigests } from './sameFiles.ts';
 
 /** Many Releases ask about one commit at about the same time. What is not fetched again counts for this long (ms). */
 const RECENT_MS = 60_000;
@@ -42,7 +41,6 @@ const knownMembers = new LRUCache<string, Release[]>({
 
 /** Reads the sources of other Releases and sets for one round, each with its own login and ServiceAccount. It stores and applies nothing. */
 export class Reader {
-  readonly files: FileDigests;
   readonly #run: ReleaseRun;
   readonly #id = `${NOT_A_RELEASE}${randomUUID()}`;
   readonly #fetched = new Map<string, Promise<Fetched>>();
@@ -52,7 +50,6 @@ export class Reader {
   /** @param run of the Release that asks */
   constructor(run: ReleaseRun) {
     this.#run = run;
-    this.files = new FileDigests(run, (owner, source) => this.fetch(owner, source));
   }
 
   /** False after a push during the round: an object may have moved from a later answer to an earlier one. */
@@ -75,19 +72,19 @@ export class Reader {
   async inputsOf(other: Release): Promise<Record<string, string>> {
     const sources = sourcesOf(other);
     if (!sharesRepository(other, this.#run.release) || !sources.some(isMoving)) return {};
-    const [own, values] = await Promise.all(sources.map((source) => this.fetch(other, source)));
+    const [own, values] = await Promise.all(sources.map((source) => this.#fetch(other, source)));
     return own === undefined ? {} : sourceInputs(other.spec, { own, ...(values && { values }) });
   }
 
   /** Asks the server once in a round. @throws SourceError */
-  fetch(owner: Release, source: Source): Promise<Fetched> {
+  #fetch(owner: Release, source: Source): Promise<Fetched> {
     const id = JSON.stringify([owner.metadata.namespace, owner.spec.serviceAccountName, source]);
     return this.#fetched.getOrInsertComputed(id, async () =>
       this.#noted(source, await fetchAlone(owner, source, this.#fetcherOf(owner, true), '')),
     );
   }
 
-  /** Renders a Release, unless there is a render of the same files, spec and values. @throws what unlessNoAnswer expects */
+  /** Renders a Release, unless there is a render of the same revision, spec and values. @throws what unlessNoAnswer expects */
   async wantedObjectsOf(other: Release): Promise<WantedObjects> {
     const { services, signal } = this.#run;
     const inputs = await this.inputsOf(other);
@@ -116,15 +113,7 @@ export class Reader {
       const name = inputNameOf(one.source);
       const [before, now] = [known.inputs[name], inputs[name]];
       if (now === undefined && !isFixed(one.source) && !(isRecent && hasAddress(one.source))) return false;
-      if (now === undefined || now === before) continue;
-      const [commit] = one.source.git === undefined ? [] : commitsIn(before);
-      // The server may no longer have that commit.
-      const files =
-        known.files.get(name) ??
-        (commit && (await this.files.of(other, one, commit).catch(this.unlessNoAnswer)));
-      if (files === undefined) return false;
-      known.files.set(name, files);
-      if (files !== (await this.files.of(other, one))) return false;
+      if (now !== undefined && now !== before) return false;
     }
     const client = this.#run.services.others.readerOf(other);
     const changed: string[] = [];

@@ -8,14 +8,13 @@ import { labelValue } from '../../../api/ownership.ts';
 import { CONCURRENCY, partition } from '../../../apply/cluster/cluster.ts';
 import { inventoriesOf } from '../../../apply/live/lineage.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
-import { asNeighbor, isSettled, type ReleaseOrSet } from '../../../engine/prune/neighbors.ts';
+import { asNeighbor, isSettled, type ReleaseOrSet, silentSince } from '../../../engine/prune/neighbors.ts';
 import type { Relative } from '../../../engine/prune/snapshot.ts';
 import { isAccessDenied } from '../../../kube/refusal.ts';
 import type { Round } from '../../observer/questions.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { type NoAnswer, Poll, type PollOptions, type Reply } from './poll.ts';
 import { Reader } from './reader.ts';
-import { Touched } from './touched.ts';
 
 /** Rounds in a row that a push may spoil. */
 const TRIES = 3;
@@ -66,7 +65,6 @@ class Tally {
   readonly #run: ReleaseRun;
   readonly #reader: Reader;
   readonly #poll: Poll;
-  readonly #touched: Touched;
   readonly #rights = new Map<string, Promise<boolean>>();
   readonly #awaited = new Set<string>();
 
@@ -74,7 +72,6 @@ class Tally {
     this.#run = run;
     this.#reader = reader;
     this.#poll = poll;
-    this.#touched = new Touched(run, reader);
   }
 
   async of(replies: readonly Reply[], entries: readonly InventoryEntry[]): Promise<Round> {
@@ -85,7 +82,7 @@ class Tally {
       (await pMap(some, (reply) => this.#describe(reply, about), { concurrency: AT_ONCE })).flat();
     const [unanswered, answered] = partition(replies, ({ kind }) => kind === 'no answer');
     const found = await describeAll(answered, entries);
-    // An object with an heir is not worth a comparison of commits.
+    // For an object with an heir, it does not matter who else may want it.
     const hasHeir = (key: string): boolean =>
       found.some(
         ({ renders, denied, isAsker }) =>
@@ -119,8 +116,10 @@ class Tally {
     switch (reply.kind) {
       case 'makes it again':
         return [{ ...relative, ...asNeighbor(release, release), renders: keysOf(entries) }];
-      case 'no answer':
-        return [{ ...relative, noAnswer: { why: reply.why, touched: keysOf(concerned) } }];
+      case 'no answer': {
+        const since = reply.isNew === true ? Infinity : silentSince(from);
+        return [{ ...relative, noAnswer: { why: reply.why, about: keysOf(concerned), since } }];
+      }
       case 'applied':
         return [{ ...relative, names: reply.names }];
       case 'rendered': {
@@ -146,18 +145,14 @@ class Tally {
     }
   }
 
-  /** One that cannot answer may want each object whose removal has also touched it. */
+  /** One that cannot answer may want each object, unless it is going away. */
   async #mayBeWantedBy(
     reply: Reply & NoAnswer,
     entries: readonly InventoryEntry[],
   ): Promise<readonly InventoryEntry[]> {
     const { from } = reply;
     if (await this.#poll.isDropped(from)) return [];
-    const [parent] = this.#poll.families.ancestorsOf(from);
-    const possible = reply.isClosed === true ? await this.#listedBy(from, entries) : entries;
-    return reply.isNew === true
-      ? possible
-      : await filtered(possible, (entry) => this.#touched.has(reply, parent, entry));
+    return reply.isClosed === true ? await this.#listedBy(from, entries) : entries;
   }
 
   async #listedBy({ metadata }: ReleaseOrSet, entries: readonly InventoryEntry[]): Promise<InventoryEntry[]> {

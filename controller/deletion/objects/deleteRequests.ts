@@ -1,6 +1,6 @@
 // Sends the requests of a deletion, waits for their effect, and says what blocks. deleter.ts decides which objects may go.
 import pMap from 'p-map';
-import { TAKEN_BACK } from '../../../api/annotations.ts';
+import { DELETE_DATA, TAKEN_BACK } from '../../../api/annotations.ts';
 import { describe, storeKey } from '../../../api/object.ts';
 import { type ApplyError, applyErrorLines, applyErrorOf } from '../../../apply/object/applyError.ts';
 import { CONCURRENCY, partition } from '../../../apply/cluster/cluster.ts';
@@ -9,6 +9,7 @@ import { freeClaims } from '../../../apply/delete/mountedClaims.ts';
 import { awaitChange, awaitGone, blockers } from '../../../apply/live/awaitDeletion.ts';
 import type { Deletable } from '../../../apply/live/liveObjects.ts';
 import { isRelease } from '../../../engine/plan/deletion.ts';
+import { deletesData } from '../../../engine/prune/confirmation.ts';
 import { isConflict, unlessGone } from '../../../kube/transport/errors.ts';
 import { waitsToEnd } from '../heirs/heirs.ts';
 import type { DeletionRun, Removed } from './deletionScope.ts';
@@ -92,7 +93,7 @@ export class DeleteRequests {
     const { uid, deletionTimestamp } = live.metadata;
     if (deletionTimestamp !== undefined) return { going: target };
     try {
-      await this.#markTakenBack(target);
+      await this.#passOn(target);
       const options = { uid, propagationPolicy: 'Background', signal } as const;
       const rest = await services.target.client.delete(resource, key, options).catch(unlessGone);
       if (rest !== undefined) return { going: { ...target, live: rest } };
@@ -109,12 +110,14 @@ export class DeleteRequests {
     }
   }
 
-  /** A Release deletes its objects itself, so it has to know that a rollback deletes it, and not a user. */
-  async #markTakenBack({ key, resource }: Deletable): Promise<void> {
-    const { services, signal } = this.#run;
+  /** A Release deletes its objects itself, so it has to know if a rollback deletes it, or `delete --with-data`. */
+  async #passOn({ key, resource, live }: Deletable): Promise<void> {
+    const { services, release, signal } = this.#run;
     const { goingBack } = this.#options;
-    if (goingBack === undefined || !isRelease(key)) return;
-    const patch = { metadata: { annotations: { [TAKEN_BACK]: goingBack } } };
+    const withData = deletesData(release);
+    if ((goingBack === undefined && !withData) || !isRelease(key)) return;
+    const annotations = { [TAKEN_BACK]: goingBack, [DELETE_DATA]: withData ? live.metadata.uid : undefined };
+    const patch = { metadata: { annotations } };
     await services.target.client.patch(resource, key, { type: 'merge', patch }, { signal }).catch(unlessGone);
   }
 

@@ -15,6 +15,7 @@ import { useController } from '../../support/useController.ts';
 import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { expectRecorded } from './recorded.ts';
+import { defineKind } from '../../support/customKinds.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -135,6 +136,13 @@ const CAUSES: Readonly<Record<TroubleReason, () => Promise<unknown>>> = {
     await withFinalizer();
     await change({ source: { inline: configMapYaml('options') } });
   },
+  PruneUndecided: async () => {
+    await defineKind(cluster, { group: 'tunnels.example.com', kind: 'Tunnel' });
+    const metadata = { name: 'partner', finalizers: ['example.com/close'] };
+    const tunnel = sourceOf({ apiVersion: 'tunnels.example.com/v1', kind: 'Tunnel', metadata });
+    await healthy(`${SETTINGS}\n---\n${tunnel}`, { syncPolicy: { prune: { orphaned: true } } });
+    await change({ source: { inline: SETTINGS } });
+  },
   RenderFailed: () => create('apiVersion: v1\nkind: ConfigMap\nmetadata: {}\n'),
   Retrying: async () => {
     const quota = { metadata: { name: 'team' }, spec: { hard: { secrets: '9', services: '0' } } };
@@ -214,7 +222,7 @@ test.each(Object.keys(CAUSES) as TroubleReason[])(
 );
 
 test('The On-call page PruneWaiting shows what `release why` prints', async () => {
-  const syncPolicy = { prune: { orphaned: true, confirm: ['PersistentVolumeClaim'] } };
+  const syncPolicy = { prune: { orphaned: true } };
   await healthy(`${SETTINGS}\n---\n${sourceOf(claimOf('data'))}`, { syncPolicy });
   await change({ source: { inline: SETTINGS } });
   await cluster.api.waitForNamed(releasesPath(namespace()), 'shop', (one) =>

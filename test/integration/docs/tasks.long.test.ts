@@ -46,24 +46,6 @@ function deploymentOf(name: string, tag: string, annotations = {}, labels = {}) 
   };
 }
 
-test('A claim waits for its grace, and the command ends the wait', async () => {
-  const settings = configMapYaml('settings');
-  const syncPolicy = { prune: { orphaned: true, grace: '24h' } };
-  await releases.create(
-    { source: { inline: `${settings}\n---\n${sourceOf(claimOf('data'))}` }, syncPolicy },
-    { name: 'shop' },
-  );
-  await releases.ready('Applied', 'shop');
-  await patchRelease(
-    cluster.api,
-    { namespace: releases.namespace, name: 'shop' },
-    { spec: { source: { inline: settings } } },
-  );
-  await expect.poll(() => convoy('release why shop')).toContain('PruneWaiting');
-  await expectRecorded('prune/grace', () => convoy('release why shop'));
-  await expectOnce('prune/ended', 'release prune shop');
-});
-
 test('One application of a set fails in staging, and goes back', async () => {
   const specOf = (tag: string, key: string) => ({
     application: 'app.name',

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../api/object.ts';
 import { storedFormatOf } from '../../../engine/installation/storedFormat.ts';
 import { ROOT } from '../../support/pages.ts';
 
-const RELEASED = [1, 2, 3, 4, 5, 6];
+const RELEASED = [1, 2, 3, 4, 5, 6, 7];
 const current = parse(readFileSync(`${ROOT}/manifests/crds/releases.yaml`, 'utf8')) as KubeObject;
 
 test.each(RELEASED)('The CRD of format %i is known by its fields', (format) => {

@@ -43,6 +43,7 @@ RenderFailed           failed       failed       failed       Failed       later
 OrderInvalid           failed       failed       failed       Failed       later        bad
 ClusterUnavailable     failed       failed       progressing  -            -            bad
 PruneFailed            failed       failed       failed       Failed       -            bad
+PruneUndecided         failed       failed       progressing  Pending      -            warn
 Suspended              running      running      progressing  -            -            warn
 UnexpectedError        failed       failed       failed       Failed       -            bad
 `;

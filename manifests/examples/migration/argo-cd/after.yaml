@@ -3,7 +3,7 @@ kind: Release
 metadata: { name: shop }
 spec:
   healthAssessment: {}
-  syncPolicy: { prune: { orphaned: true, grace: 24h } }
+  syncPolicy: { prune: { orphaned: true } }
   content: { compatibility: [ArgoCD] }
   source:
     inline: |

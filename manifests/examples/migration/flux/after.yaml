@@ -3,7 +3,7 @@ kind: Release
 metadata: { name: database }
 spec:
   healthAssessment: {}
-  syncPolicy: { prune: { orphaned: true, grace: 24h } }
+  syncPolicy: { prune: { orphaned: true } }
   source:
     inline: |
       apiVersion: apps/v1
@@ -22,7 +22,7 @@ spec:
   healthAssessment: {}
   syncPolicy:
     dependsOn: [{ name: database }]
-    prune: { orphaned: true, grace: 24h }
+    prune: { orphaned: true }
   source:
     inline: |
       apiVersion: apps/v1

@@ -3,7 +3,7 @@ kind: Release
 metadata: { name: shop }
 spec:
   healthAssessment: {}
-  syncPolicy: { prune: { orphaned: true, grace: 24h } }
+  syncPolicy: { prune: { orphaned: true } }
   source:
     oci: { url: 'oci://registry.example.com/charts/shop', semver: 1.x }
   content:

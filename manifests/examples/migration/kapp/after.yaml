@@ -5,7 +5,7 @@ spec:
   healthAssessment: {}
   syncPolicy:
     defaultStrategy: waitForHealthy
-    prune: { orphaned: true, grace: 24h }
+    prune: { orphaned: true }
   mutations:
     - type: mergePatch # the label that kapp has added to the selector, which cannot change
       target: { group: apps }

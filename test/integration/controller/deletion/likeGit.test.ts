@@ -4,8 +4,10 @@ import { drawHistory } from '../../../moves/histories.ts';
 import { faultsIn } from '../../../moves/play.ts';
 import { repeats, SEED, sized } from '../../../support/size.ts';
 import { useOwnController } from '../../../support/useController.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
 
 const cluster = useAuditedCluster();
+const convoy = useConvoy(cluster);
 useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources']);
 
 /** A history mostly waits for the next fetch. */
@@ -16,8 +18,14 @@ const FIXED = sized<number[]>({
   long: [1_937_111_663, 1_937_111_756, 1_937_111_763, 1_937_111_791],
 });
 const drawn = Array.from({ length: repeats({ short: 1, long: 10 }) }, (_, index) => SEED + index);
-/** These have found a fault with a set, a Secret whose wait began again and again, a status that never rested, and a deletion that ran twice. */
-const WIDE = sized<number[]>({ short: [], long: [6038, 887_478_220, 887_478_270, 887_478_327] });
+/**
+ * These have found a fault with a set, a Secret whose wait began again and again, a status that never rested, a deletion that ran twice,
+ * and a password whose workload is in another Release.
+ */
+const WIDE = sized<number[]>({
+  short: [],
+  long: [3012, 3015, 3016, 6038, 887_478_220, 887_478_270, 887_478_327],
+});
 const seeds = [...drawn, ...FIXED, ...WIDE];
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
 
@@ -25,7 +33,7 @@ test.each(groups)(
   'What is in Git keeps its UID, and all else goes, from the seed %i on',
   async (...group) => {
     const results = await Promise.allSettled(
-      group.map((seed) => faultsIn(cluster, drawHistory(seed, { isPlain: FIXED.includes(seed) }))),
+      group.map((seed) => faultsIn(cluster, convoy, drawHistory(seed, { isPlain: FIXED.includes(seed) }))),
     );
     const lines = results.flatMap((result, index) => {
       const faults = result.status === 'fulfilled' ? result.value : [String(result.reason)];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { KubeObject } from '../../../../api/object.ts';
+import { keyString, type KubeObject } from '../../../../api/object.ts';
 import { needsMark } from '../../../../engine/prune/handmade.ts';
 import { asUser, isOver } from '../../../../engine/prune/users.ts';
 
@@ -43,9 +43,9 @@ const NO_OWNERS = { live: [], uids: [], isOrphaned: false };
 
 test('An Ingress names its certificates', () => {
   const ingress = objectOf('networking.k8s.io/v1 Ingress', { spec: { tls: [{ secretName: 'tls' }, {}] } });
-  expect(asUser(ingress, NO_OWNERS, [])?.secrets).toEqual([
-    { group: '', kind: 'Secret', namespace: 'apps', name: 'tls' },
-  ]);
+  expect(asUser(ingress, NO_OWNERS, [])?.names).toEqual(
+    new Set([keyString({ group: '', kind: 'Secret', namespace: 'apps', name: 'tls' })]),
+  );
 });
 
 test('A StatefulSet uses the claims of its replicas, and has data on all that it has made', () => {

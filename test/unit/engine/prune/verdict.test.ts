@@ -1,15 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { PRUNE_CONFIRMED } from '../../../../api/annotations.ts';
+import { DELETE_DATA, PRUNE_CONFIRMED } from '../../../../api/annotations.ts';
 import type { Leaving } from '../../../../api/inventory.ts';
 import { keyString } from '../../../../api/object.ts';
 import { confirmationOf } from '../../../../engine/prune/confirmation.ts';
 import { NO_SURROUNDINGS, type Relative, type User } from '../../../../engine/prune/snapshot.ts';
-import {
-  decideLeaving,
-  isWorthAsking,
-  type LeavingVerdict,
-  waitBeside,
-} from '../../../../engine/prune/verdict.ts';
+import type { Data } from '../../../../engine/prune/data.ts';
+import type { LeavingVerdict } from '../../../../engine/prune/hold.ts';
+import { NEVER } from '../../../../engine/prune/leaving.ts';
+import { decideLeaving, isWorthAsking, waitBeside } from '../../../../engine/prune/verdict.ts';
 
 const LIMIT = 600_000;
 const GRACE = 3_600_000;
@@ -22,6 +20,10 @@ const KEYS = {
   workload: keyOf('StatefulSet', 'db', 'apps'),
   namespace: { ...keyOf('Namespace', 'apps'), namespace: '' },
   resource: keyOf('Password', 'x', 'example.com'),
+  definition: {
+    ...keyOf('CustomResourceDefinition', 'passwords.example.com', 'apiextensions.k8s.io'),
+    namespace: '',
+  },
   child: keyOf('Release', 'child', 'core.convoy.kumodo.io'),
 };
 type Name = keyof typeof KEYS;
@@ -30,8 +32,8 @@ const BOTH = setOf('secret', 'claim');
 
 const other = { uid: '1', name: 'the Release db' };
 const RELATIVES = {
-  silent: { ...other, noAnswer: { why: 'it is broken', touched: BOTH } },
-  untouched: { ...other, noAnswer: { why: 'it is broken', touched: setOf() } },
+  silent: { ...other, noAnswer: { why: 'it is broken', about: BOTH, since: -LIMIT } },
+  'long broken': { ...other, noAnswer: { why: 'it is broken', about: BOTH, since: -LIMIT - 1 } },
   renders: { ...other, renders: BOTH },
   applied: { ...other, renders: BOTH, hasApplied: true },
   awaits: { ...other, awaits: new Set(['secret', 'claim']) },
@@ -39,16 +41,17 @@ const RELATIVES = {
   names: { ...other, names: BOTH },
   denied: { ...other, renders: BOTH, names: BOTH, denied: BOTH },
   itself: { ...other, renders: BOTH, isAsker: true },
-  abandoned: { ...other, noAnswer: { why: 'it goes back', touched: BOTH }, isAbandoned: true },
+  abandoned: { ...other, noAnswer: { why: 'it goes back', about: BOTH, since: Infinity }, isAbandoned: true },
   'removed, renders': { ...other, renders: BOTH, isRemoved: true },
   'removed, names': { ...other, names: BOTH, isRemoved: true },
 } satisfies Record<string, Relative>;
 
-const user = { key: KEYS.workload, state: '', names: BOTH, secrets: [KEYS.secret], claims: ['x'] };
+const user = { key: KEYS.workload, state: '', names: BOTH, claims: ['x'] };
 const FOREIGN = { ...user, uids: ['foreign'], isEnding: false, applied: undefined };
 const USERS = {
   foreign: FOREIGN,
-  'of the claim': { ...FOREIGN, names: setOf('claim'), secrets: [] },
+  'of the claim': { ...FOREIGN, names: setOf('claim') },
+  'of nothing': { ...FOREIGN, names: setOf() },
   terminating: { ...FOREIGN, isEnding: true },
   'of a deleted Release': { ...FOREIGN, goesWith: ['1'] },
   'of the resource': { ...FOREIGN, uids: ['pod', 'resource'] },
@@ -72,54 +75,47 @@ type Flag =
   | 'confirmed by name'
   | 'deleted'
   | 'deleted by its parent'
+  | 'with data'
   | 'urgent'
   | 'unseen'
   | 'owned claim'
-  | 'in the last render'
+  | 'no claim'
   | 'pinned'
-  | 'read by a workload'
-  | 'beside a deferred claim'
+  | 'not pruning'
   | 'replaced by a resource';
 
 interface Case {
   relatives?: (keyof typeof RELATIVES)[];
   users?: (keyof typeof USERS)[];
   leaving?: Partial<Leaving>;
-  /** Those with a grace. */
-  storage?: Name[];
+  data?: Partial<Record<Name, Data>>;
+  grace?: '0s' | '1h';
   spared?: Name[];
-  /** When a prune has marked the Secret. */
-  markedAt?: number;
   now?: number;
   is?: Flag[];
 }
 
 function decide(names: Name[], given: Case) {
-  const {
-    relatives = [],
-    users = [],
-    leaving,
-    storage = [],
-    spared = [],
-    markedAt,
-    now = 0,
-    is = [],
-  } = given;
+  const { relatives = [], users = [], leaving, data = {}, grace, spared = [], now = 0, is = [] } = given;
   const entries = names.map((name) => ({ ...KEYS[name], uid: name, leaving: { at: timeOf(0), ...leaving } }));
   const isConfirmed = is.includes('confirmed') || is.includes('confirmed by name');
   const confirmed = entries.map((entry) => confirmationOf(entry, is.includes('confirmed by name')));
   const isDeleted = is.includes('deleted') || is.includes('deleted by its parent');
-  const needs = setOf('secret');
+  const confirm = is.includes('listed') ? ['persistentvolumeclaim'] : [];
+  const claim = { key: KEYS.claim, owners: is.includes('owned claim') ? ['workload'] : [] };
   return decideLeaving(entries, {
     ...NO_SURROUNDINGS,
     release: {
       metadata: {
-        name: 'app',
-        annotations: { [PRUNE_CONFIRMED]: isConfirmed ? confirmed.join() : '' },
+        ...{ name: 'app', uid: 'own' },
+        annotations: {
+          [PRUNE_CONFIRMED]: isConfirmed ? confirmed.join() : '',
+          [DELETE_DATA]: is.includes('with data') ? 'own' : 'of the original',
+        },
         ...(isDeleted && { deletionTimestamp: timeOf(0) }),
       },
       spec: {
-        syncPolicy: { prune: { confirm: is.includes('listed') ? ['persistentvolumeclaim'] : [] } },
+        syncPolicy: { prune: { orphaned: !is.includes('not pruning'), confirm, ...(grace && { grace }) } },
         ...(is.includes('pinned') && { pin: { history: 1 } }),
       },
     },
@@ -127,22 +123,11 @@ function decide(names: Name[], given: Case) {
     relatives: relatives.map((name) => RELATIVES[name]),
     asked: is.includes('unasked') ? setOf() : setOf(...names),
     users: users.map((name) => USERS[name]),
-    former: is.includes('in the last render') ? [user] : [],
     ownedSecrets: new Map([[keyString(KEYS.resource), [KEYS.secret]]]),
     unseen: new Set(is.includes('unseen') ? ['apps'] : []),
-    claims: [{ key: KEYS.claim, owners: is.includes('owned claim') ? ['workload'] : [] }],
-    keptForClaims: new Map(
-      markedAt === undefined ? [] : [[keyString(KEYS.secret), { claims: ['x'], at: timeOf(markedAt) }]],
-    ),
-    storage: new Map(
-      storage.map((name) => [
-        keyString(KEYS[name]),
-        { graceMs: GRACE, takesClaim: name === 'resource', ...(name === 'child' && { needs }) },
-      ]),
-    ),
+    claims: is.includes('no claim') ? [] : [claim],
+    data: new Map(Object.entries(data).map(([name, kind]) => [keyString(KEYS[name as Name]), kind])),
     spared: setOf(...spared),
-    named: is.includes('read by a workload') ? setOf('secret') : setOf(),
-    deferred: is.includes('beside a deferred claim') ? [{ ...KEYS.claim, leaving: { at: timeOf(0) } }] : [],
     successors: new Map(
       is.includes('replaced by a resource') ? [[keyString(KEYS.secret), KEYS.resource]] : [],
     ),
@@ -150,8 +135,13 @@ function decide(names: Name[], given: Case) {
   });
 }
 
+const CLAIM = { claim: 'Claims' } as const;
+const DATABASE = { ...CLAIM, secret: 'Secret' } as const;
+const BEGUN = { graceFrom: timeOf(0) };
+const OVER = { grace: '1h', leaving: BEGUN, now: GRACE } as const;
+
 const wordOf = (verdict: LeavingVerdict) => (verdict.is === 'wait' ? verdict.wait.for : verdict.is);
-const wordsFor = (names: Name[], given: Case) => [...decide(names, given).verdicts.values()].map(wordOf);
+const wordsFor = (names: Name[], given: Case) => [...decide(names, given).values()].map(wordOf);
 
 describe.each<[string, [Case, string, string][]]>([
   [
@@ -163,12 +153,12 @@ describe.each<[string, [Case, string, string][]]>([
       [{ relatives: ['awaits'], is: ['unasked'] }, 'Handover', 'Handover'],
       [{ relatives: ['applied'] }, 'leave', 'leave'],
       [{ relatives: ['tracks'] }, 'go', 'leave'],
-      [{ relatives: ['denied', 'untouched'] }, 'go', 'go'],
+      [{ relatives: ['denied', 'long broken'] }, 'go', 'go'],
       [{ relatives: ['itself'] }, 'Handover', 'Handover'],
       [{ relatives: ['itself'], leaving: { goesBack: true } }, 'go', 'go'],
       [{ relatives: ['abandoned'] }, 'go', 'Answer'],
       [{ relatives: ['silent'], leaving: WAITED, now: LIMIT - 1 }, 'Answer', 'Answer'],
-      [{ relatives: ['silent'], leaving: WAITED, now: LIMIT }, 'go', 'Answer'],
+      [{ relatives: ['silent'], leaving: WAITED, now: LIMIT }, 'go', 'go'],
       [{ relatives: ['silent'], leaving: { goesBack: true } }, 'go', 'Answer'],
       [{ relatives: ['silent'], is: ['urgent'] }, 'go', 'Answer'],
       [{ relatives: ['silent'], is: ['confirmed'] }, 'go', 'go'],
@@ -177,8 +167,13 @@ describe.each<[string, [Case, string, string][]]>([
       [{ is: ['deleted'], relatives: ['renders'] }, 'leave', 'leave'],
       [{ is: ['deleted'], relatives: ['removed, renders'] }, 'Handover', 'Handover'],
       [{ is: ['deleted'], relatives: ['removed, renders', 'awaits'] }, 'leave', 'leave'],
-      [{ is: ['deleted'], relatives: ['silent'] }, 'Answer', 'Answer'],
-      [{ is: ['deleted'], relatives: ['silent'], now: LIMIT }, 'go', 'leave'],
+      [{ is: ['deleted'], relatives: ['silent'] }, 'go', 'go'],
+      [{ is: ['deleted by its parent'], relatives: ['silent'] }, 'Answer', 'Answer'],
+      [
+        { is: ['deleted by its parent'], relatives: ['silent'], data: CLAIM, grace: '0s', now: LIMIT },
+        'go',
+        'leave',
+      ],
       [{ is: ['deleted', 'listed'], now: LIMIT }, 'go', 'leave'],
     ],
   ],
@@ -206,69 +201,62 @@ describe.each<[string, [Case, string, string][]]>([
     ],
   ],
   [
+    'Data is deleted only when Convoy is told to',
+    [
+      [{ data: CLAIM, leaving: BEGUN, now: 1000 * GRACE }, 'go', 'Grace'],
+      [{ data: CLAIM, is: ['unasked'] }, 'Answer', 'Grace'],
+      [{ data: DATABASE, leaving: { goesBack: true }, is: ['urgent'] }, 'Grace', 'Grace'],
+      [{ data: DATABASE, relatives: ['awaits'] }, 'Handover', 'Handover'],
+      [{ data: DATABASE, is: ['confirmed'] }, 'go', 'go'],
+      [{ data: DATABASE, is: ['deleted'] }, 'leave', 'leave'],
+      [{ data: DATABASE, is: ['deleted by its parent'], ...OVER }, 'leave', 'leave'],
+      [{ data: DATABASE, is: ['deleted by its parent', 'listed'], grace: '0s' }, 'leave', 'leave'],
+      [{ data: DATABASE, is: ['deleted'], grace: '0s' }, 'go', 'go'],
+      [{ data: DATABASE, is: ['deleted', 'with data', 'listed'] }, 'go', 'go'],
+      [{ data: DATABASE, is: ['deleted', 'with data'], users: ['of the claim'] }, 'leave', 'leave'],
+      [{ data: DATABASE, is: ['with data'] }, 'Grace', 'Grace'],
+    ],
+  ],
+  [
     'The grace',
     [
-      [{ storage: ['claim'], now: 2 * GRACE }, 'go', 'Grace'],
-      [{ storage: ['claim'], is: ['unasked'] }, 'Answer', 'Grace'],
-      [{ storage: ['claim'], leaving: { goesBack: true } }, 'go', 'Grace'],
-      [{ storage: ['claim'], leaving: { graceFrom: timeOf(0) }, now: GRACE - 1 }, 'go', 'Grace'],
-      [{ storage: ['claim'], leaving: { graceFrom: timeOf(0) }, now: GRACE }, 'go', 'go'],
-      [
-        { storage: ['claim'], leaving: { graceFrom: timeOf(0) }, now: GRACE, is: ['listed'] },
-        'go',
-        'Confirmation',
-      ],
-      [
-        { storage: ['claim'], leaving: { graceFrom: timeOf(0) }, now: GRACE, users: ['foreign'] },
-        'Workload',
-        'Workload',
-      ],
-      [{ storage: ['claim'], relatives: ['awaits'] }, 'Handover', 'Handover'],
-      [{ storage: ['claim'], is: ['confirmed'] }, 'go', 'go'],
-      [{ storage: ['claim'], is: ['deleted'] }, 'go', 'go'],
-      [{ storage: ['claim'], leaving: { graceFrom: timeOf(0) }, now: GRACE, is: ['pinned'] }, 'go', 'Grace'],
-      [{ storage: ['claim'], is: ['pinned', 'confirmed'] }, 'go', 'go'],
+      [{ data: DATABASE, grace: '0s' }, 'go', 'go'],
+      [{ data: DATABASE, grace: '1h', now: 2 * GRACE }, 'Grace', 'Grace'],
+      [{ data: DATABASE, ...OVER, now: GRACE - 1 }, 'Grace', 'Grace'],
+      [{ data: DATABASE, ...OVER }, 'go', 'go'],
+      [{ data: DATABASE, ...OVER, is: ['pinned'] }, 'Grace', 'Grace'],
+      [{ data: DATABASE, ...OVER, is: ['pinned', 'confirmed'] }, 'go', 'go'],
       [{ is: ['pinned'] }, 'go', 'go'],
     ],
   ],
   [
-    'A Secret that any workload has read',
+    'A password does not go before its data',
     [
-      [{ is: ['read by a workload'] }, 'go', 'go'],
-      [{ is: ['read by a workload'], storage: ['claim'] }, 'Grace', 'Grace'],
-      [{ is: ['read by a workload', 'listed'], storage: ['claim'] }, 'Grace', 'Confirmation'],
-      [
-        { is: ['read by a workload'], storage: ['claim'], leaving: { graceFrom: timeOf(0) }, now: GRACE },
-        'go',
-        'go',
-      ],
-      [{ is: ['read by a workload'], storage: ['claim'], spared: ['claim'] }, 'go', 'Grace'],
-      [{ is: ['read by a workload', 'confirmed'], storage: ['claim'] }, 'go', 'go'],
-      [{ is: ['read by a workload', 'beside a deferred claim'] }, 'Grace', 'go'],
-      [{ is: ['read by a workload'], storage: ['claim'], users: ['of the claim'] }, 'Grace', 'Workload'],
-      [
-        {
-          is: ['read by a workload'],
-          storage: ['claim'],
-          users: ['of the claim'],
-          leaving: { graceFrom: timeOf(0) },
-          now: GRACE,
-        },
-        'go',
-        'Workload',
-      ],
+      [{ data: DATABASE, ...OVER, is: ['listed'] }, 'Grace', 'Confirmation'],
+      [{ data: DATABASE, ...OVER, users: ['of the claim'] }, 'Claim', 'Workload'],
+      [{ data: DATABASE, users: ['of the claim'], is: ['confirmed'] }, 'Claim', 'Workload'],
+      [{ data: DATABASE, ...OVER, spared: ['claim'] }, 'Claim', 'go'],
+      [{ data: DATABASE, ...OVER, is: ['unseen'] }, 'Claim', 'Answer'],
+      [{ data: DATABASE, is: ['deleted', 'listed'] }, 'Grace', 'Confirmation'],
+      [{ data: DATABASE, is: ['deleted', 'listed'], now: LIMIT }, 'leave', 'leave'],
     ],
   ],
   [
-    'A Secret whose workload is gone',
+    'Without prune.orphaned',
     [
-      [{ markedAt: 0 }, 'go', 'go'],
-      [{ is: ['in the last render'] }, 'go', 'go'],
-      [{ is: ['in the last render'], storage: ['claim'] }, 'Claim', 'Grace'],
-      [{ markedAt: 0, storage: ['claim'] }, 'Claim', 'Grace'],
-      [{ markedAt: -1, is: ['listed'] }, 'Claim', 'Confirmation'],
-      [{ markedAt: 0, is: ['listed', 'confirmed'] }, 'go', 'go'],
-      [{ markedAt: 0, is: ['listed', 'deleted'] }, 'go', 'Confirmation'],
+      [{ is: ['not pruning'], grace: '0s', data: CLAIM }, 'Pruning', 'Pruning'],
+      [{ is: ['not pruning', 'confirmed'], data: CLAIM }, 'go', 'go'],
+      [{ is: ['not pruning', 'deleted'] }, 'go', 'go'],
+      [{ is: ['deleted'], leaving: { wait: { for: 'Pruning', why: '' } } }, 'leave', 'leave'],
+    ],
+  ],
+  [
+    'A wait from before the upgrade',
+    [
+      [{ leaving: { notBefore: timeOf(GRACE) }, now: GRACE - 1 }, 'Grace', 'Grace'],
+      [{ leaving: { notBefore: timeOf(GRACE) }, now: GRACE, data: CLAIM }, 'go', 'Grace'],
+      [{ leaving: { notBefore: NEVER }, data: CLAIM, grace: '0s' }, 'Grace', 'Grace'],
+      [{ leaving: { notBefore: NEVER }, is: ['confirmed'] }, 'go', 'go'],
     ],
   ],
 ])('%s', (_, cases) => {
@@ -277,33 +265,44 @@ describe.each<[string, [Case, string, string][]]>([
   });
 });
 
-test.each<[Name[], Case, string[], boolean]>([
-  [['claim'], {}, ['go', 'go', 'go'], false],
-  [['claim'], { is: ['listed'] }, ['go', 'Claim', 'Confirmation'], true],
-  [['claim'], { storage: ['claim'] }, ['go', 'Claim', 'Grace'], true],
-  [['claim'], { spared: ['claim'] }, ['go', 'Claim', 'go'], true],
-  [['claim'], { spared: ['workload'] }, ['go', 'Workload', 'Workload'], false],
-  [['claim'], { spared: ['workload'], is: ['deleted'] }, ['go', 'leave', 'leave'], false],
-  [['claim'], { is: ['listed', 'deleted by its parent'] }, ['go', 'Claim', 'Confirmation'], true],
-  [['claim'], { is: ['listed', 'deleted by its parent'], now: LIMIT }, ['go', 'leave', 'leave'], true],
+test.each<[Name[], Case, string[]]>([
+  [['claim'], { spared: ['workload'] }, ['go', 'Workload', 'Workload']],
+  [['claim'], { spared: ['workload'], is: ['deleted'] }, ['go', 'leave', 'leave']],
   // The claim is of a template.
-  [[], {}, ['go', 'Claim'], true],
-  [[], { leaving: { goesBack: true } }, ['go', 'Claim'], true],
-  [[], { is: ['confirmed'] }, ['go', 'go'], true],
-  [[], { is: ['deleted by its parent'] }, ['go', 'leave'], true],
-  [[], { is: ['deleted'] }, ['go', 'go'], false],
-  [[], { is: ['owned claim'] }, ['go', 'go'], false],
-  [[], { is: ['owned claim'], storage: ['workload'] }, ['Grace', 'Workload'], false],
-  [['namespace'], {}, ['go', 'go', 'go'], false],
-  [['namespace'], { storage: ['namespace'] }, ['go', 'Claim', 'Grace'], true],
-])(
-  'A workload, its Secret and %j get, with %j, %j; the Secret is marked: %s',
-  (more, given, words, isMarked) => {
-    const { verdicts, passwords } = decide(['workload', 'secret', ...more], { users: ['own'], ...given });
-    expect([...verdicts.values()].map(wordOf)).toEqual(words);
-    expect(passwords).toEqual(isMarked ? [{ secret: KEYS.secret, claims: ['x'], at: timeOf(0) }] : []);
-  },
-);
+  [[], OVER, ['go', 'Claim']],
+  [[], { is: ['confirmed'] }, ['go', 'Claim']],
+  [[], { is: ['confirmed by name'] }, ['go', 'go']],
+  [[], { is: ['deleted'], grace: '0s' }, ['go', 'leave']],
+  [[], { is: ['deleted'], users: ['own', 'of nothing'] }, ['go', 'leave']],
+  [[], { is: ['deleted'], users: ['of nothing'] }, ['go', 'go']],
+  [[], { is: ['deleted', 'with data'] }, ['go', 'go']],
+  [[], { is: ['deleted', 'no claim'] }, ['go', 'go']],
+  [[], { is: ['deleted by its parent', 'no claim'] }, ['go', 'leave']],
+  [[], { is: ['owned claim'], data: { workload: 'Claims' } }, ['Grace', 'Workload']],
+  [[], { is: ['owned claim', 'deleted'], data: { workload: 'Claims' } }, ['leave', 'leave']],
+  [[], { is: ['owned claim'], data: { workload: 'Claims' }, ...OVER }, ['go', 'go']],
+  [['namespace'], { data: { namespace: 'Claims' } }, ['go', 'Grace', 'Grace']],
+  [['namespace'], { data: { namespace: 'Claims' }, ...OVER }, ['go', 'go', 'go']],
+])('A workload, its generated Secret and %j get, with %j, %j', (more, given, words) => {
+  const data = { secret: 'Secret' as const, ...given.data };
+  expect(wordsFor(['workload', 'secret', ...more], { users: ['own'], ...given, data })).toEqual(words);
+});
+
+test.each<[Data, Name[], Case, string[]]>([
+  ['Resource', [], {}, ['Grace', 'go']],
+  ['Unknown', [], {}, ['Decision', 'go']],
+  ['Unknown', [], { leaving: { goesBack: true } }, ['Grace', 'go']],
+  ['Resource', ['definition'], {}, ['Grace', 'Object', 'Object']],
+  ['Resource', ['definition'], { is: ['confirmed'] }, ['go', 'go', 'go']],
+  ['Resource', [], { is: ['deleted'] }, ['leave', 'go']],
+  ['Resource', ['definition'], { is: ['deleted'] }, ['go', 'go', 'go']],
+  ['Unknown', [], { is: ['deleted'] }, ['go', 'go']],
+  ['Unknown', [], { is: ['deleted by its parent'] }, ['leave', 'go']],
+  ['Claims', [], { is: ['listed'] }, ['Confirmation', 'go']],
+  ['Claims', [], { is: ['listed', 'deleted'] }, ['Confirmation', 'go']],
+])('A resource with the data %s, its operator and %j get, with %j, %j', (resource, more, given, words) => {
+  expect(wordsFor(['resource', 'workload', ...more], { ...given, data: { resource } })).toEqual(words);
+});
 
 test.each<[Case, string]>([
   [{}, 'go'],
@@ -312,40 +311,19 @@ test.each<[Case, string]>([
   [{ users: ['foreign'], leaving: { goesBack: true } }, 'go'],
   [{ users: ['foreign'], is: ['confirmed by name'] }, 'go'],
   [{ users: ['of the resource'] }, 'go'],
-  [{ users: ['own'] }, 'Claim'],
-  [{ markedAt: 0 }, 'Claim'],
+  [{ users: ['own'], data: { resource: 'Secret' } }, 'Claim'],
 ])('With %j, a resource that owns a Secret gets %s', (given, expected) => {
   expect(wordsFor(['resource', 'workload'], given)[0]).toBe(expected);
 });
 
-test.each<[Flag[], string]>([
-  [['listed'], 'Confirmation'],
-  [['listed', 'deleted'], 'Confirmation'],
-  [['listed', 'confirmed'], 'go'],
-  [['deleted'], 'go'],
-])('With %j, a resource that would take a claim along gets %s', (is, expected) => {
-  expect(wordsFor(['resource'], { storage: ['resource'], is })).toEqual([expected]);
-});
-
 test('A Secret that is in use names the new resource that it may block', () => {
-  const [verdict] = decide(['secret'], { is: ['named', 'replaced by a resource'] }).verdicts.values();
+  const [verdict] = decide(['secret'], { is: ['named', 'replaced by a resource'] }).values();
   expect(verdict).toMatchObject({ wait: { for: 'Workload', successor: 'example.com/Password x in apps' } });
-});
-
-test('What a Release in its grace needs waits with it', () => {
-  expect(wordsFor(['child', 'secret'], { storage: ['child'] })).toEqual(['Grace', 'Object']);
-  expect(wordsFor(['child', 'secret'], { storage: ['child'], is: ['confirmed'] })).toEqual(['go', 'go']);
 });
 
 test('A grace begins again after a workload has used the claim, and not after a wait for an answer', () => {
   const graceFrom = (given: Case) => {
-    const leaving = { graceFrom: timeOf(0) };
-    const [verdict] = decide(['claim'], {
-      storage: ['claim'],
-      leaving,
-      now: GRACE,
-      ...given,
-    }).verdicts.values();
+    const [verdict] = decide(['claim'], { data: CLAIM, ...OVER, ...given }).values();
     return verdict?.is === 'wait' ? verdict.graceFrom : 'no wait';
   };
   expect([graceFrom({ users: ['foreign'] }), graceFrom({ relatives: ['silent'] })]).toEqual([
@@ -364,7 +342,7 @@ test.each([
   [{ for: 'Confirmation' }, false],
 ] as const)('After the wait %j, the relatives are asked at once: %s', (wait, isAsked) => {
   const leaving = { at: timeOf(0), ...(wait && { wait: { ...wait, why: '' } }) } as Leaving;
-  const release = { metadata: { name: 'app' }, spec: {} };
+  const release = { metadata: { name: 'app' }, spec: { syncPolicy: { prune: { orphaned: true } } } };
   expect(isWorthAsking({ ...KEYS.claim, leaving }, { release, manifests: [] })).toBe(isAsked);
 });
 
@@ -379,7 +357,7 @@ test.each([
 
 test('The reason of a wait for a live workload is the same whether or not the relatives were asked', () => {
   const names: Name[] = ['claim', 'workload'];
-  const given: Case = { users: ['own'], storage: ['workload'] };
-  const ofClaim = (more: Case) => decide(names, { ...given, ...more }).verdicts.get(keyString(KEYS.claim));
+  const given: Case = { users: ['own'], data: { workload: 'Claims' } };
+  const ofClaim = (more: Case) => decide(names, { ...given, ...more }).get(keyString(KEYS.claim));
   expect(ofClaim({ relatives: ['names'] })).toEqual(ofClaim({ is: ['unasked'] }));
 });
