@@ -143,8 +143,17 @@ export class WeekJudge {
     this.expect(nowMs - this.#fault.lastMs >= SOAK_MS, `soak: ${what} right after a failure`);
     if (!isCanary && !broken.has(account) && !instance.attempt?.startsWith(`${fleet.status?.rollout}/`))
       this.#overtaking.push(instance);
-    const isSelected = fleet.spec.waves?.[this.guarded - 1]?.selector !== undefined;
-    if (this.#behind.has(account) || (isSelected && name.endsWith('-prod') && account !== 'own'))
+    if (this.#behind.has(account) || this.#isGuarded(instance))
       this.expect(isApproved, `approval: ${what} without one`);
+  }
+
+  /** Whether the spec alone puts the member behind the approval, also if the Fleet never asks for it. */
+  #isGuarded({ account, name }: Instance): boolean {
+    const { fleet, members } = this.#estate;
+    const wave = fleet.spec.waves?.[this.guarded - 1];
+    if (wave === undefined || account === 'own') return false;
+    if (wave.selector !== undefined) return name.endsWith('-prod');
+    // Whichever accounts the waves before it take, they leave the last one.
+    return this.guarded === 1 || members.every((one) => one.isHeld || this.#journey.reached.has(one.account));
   }
 }
