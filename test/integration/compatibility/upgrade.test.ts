@@ -20,8 +20,13 @@ const convoy = useConvoy(cluster);
 /** A grace and a running hook end after a year, and the recording may be older. */
 function withClocksRestarted(line: string): string {
   const isRunning = /"name":"migrating(?:-migrate-\w+)?"/.test(line);
-  const clocks = isRunning ? /(?<="(?:startedAt|startTime)":")[^"]+/g : /(?<="graceFrom":")[^"]+/g;
-  return line.replaceAll(clocks, new Date().toISOString().replace(/\.\d+/, ''));
+  const clocks = isRunning
+    ? /(?<="(?:startedAt|startTime)":")[^"]+/g
+    : /(?<="graceFrom":"|"graces":\[\{"since":")[^"]+/g;
+  const timeIn = (ms: number) => new Date(Date.now() + ms).toISOString().replace(/\.\d+/, '');
+  return line
+    .replaceAll(clocks, timeIn(0))
+    .replaceAll(/(?<="for":"Grace"[^{}]*"until":")[^"]+/g, timeIn(365 * 86_400_000));
 }
 
 // The tests of a format continue each other, as the days after an upgrade do.
@@ -45,6 +50,9 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
         spec,
       ]),
       jobs: (await list('/apis/batch/v1', 'jobs')).map(({ metadata }) => metadata.uid),
+      stored: [...(await list('/api/v1', 'persistentvolumeclaims')), ...(await list(own, 'releases'))].map(
+        ({ metadata }) => [metadata.uid, metadata.deletionTimestamp],
+      ),
       data: (await list('/api/v1', 'configmaps')).map(({ metadata, data }) => [metadata.uid, data]),
     });
     const image = async () =>
@@ -208,6 +216,29 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
         expect(status?.hooks).toMatchObject([{ uid, state: 'Succeeded' }]);
       });
 
+    if (format >= 7)
+      test('removed Releases and Secrets wait as before, and leave their data when a user ends that', async () => {
+        const waiting = async (name: string) =>
+          (await releases.sync('upgraded', name)).status?.unpruned?.objects.map(({ object }) => object);
+        expect([await waiting('parent'), await waiting('beside')]).toEqual([
+          [`Secret of-child in ${namespace}`, `core.convoy.kumodo.io/Release child in ${namespace}`],
+          [`PersistentVolumeClaim beside in ${namespace}`, `Secret key in ${namespace}`],
+        ]);
+        await cluster.api.waitForNamed(`${own}/namespaces/${namespace}/releasesets`, 'stores', (set) =>
+          JSON.stringify(set).includes('former has been in its grace since before the upgrade'),
+        );
+        expect((await releases.get('former')).metadata.deletionTimestamp).toBeUndefined();
+
+        expect(await convoy(['release', 'prune', 'parent', '-n', namespace])).toMatchObject({ code: 0 });
+        await releases.deleteAndWait('former');
+        for (const name of ['child', 'former']) {
+          expect(await releases.find(`deployments/${name}`, '/apis/apps/v1')).toBeUndefined();
+          expect((await releases.find(`persistentvolumeclaims/${name}`))?.metadata).not.toHaveProperty(
+            'deletionTimestamp',
+          );
+        }
+      });
+
     test('a sync that waited at a gate continues without another request', async () => {
       const healed = { metadata: { annotations: { 'convoy.kumodo.io/test-fail': null } } };
       const pods = `/api/v1/namespaces/${namespace}/pods`;
@@ -255,8 +286,12 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
           .trim()
           .split('\n')
           .filter((name) => !name.startsWith('configmap/source'));
-      // The Secrets of a set are left to the garbage collector.
-      await expect.poll(left).toEqual(['configmap/kube-root-ca.crt']);
+      // The Secrets of a set are left to the garbage collector. Claims stay, and so do the passwords beside them.
+      const passwords = [
+        ...(format >= 7 ? ['secret/key'] : []),
+        ...(format >= 6 ? ['secret/login', 'secret/stored'] : []),
+      ];
+      await expect.poll(left).toEqual(['configmap/kube-root-ca.crt', ...passwords]);
     });
   },
 );

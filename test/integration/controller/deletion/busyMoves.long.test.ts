@@ -22,7 +22,7 @@ const claimUid = async () => (await releases.find('persistentvolumeclaims/data')
 async function install(name: string, ...others: object[]) {
   await releases.createConfigMap(`of-${name}`, { data: { 'app.yaml': textOf(name, ...others) } });
   const source = { configMap: { name: `of-${name}` } };
-  await releases.create({ source, syncPolicy: { prune: { orphaned: true } } }, { name });
+  await releases.create({ source, syncPolicy: { prune: { orphaned: true, grace: '0s' } } }, { name });
   await releases.ready('Applied', name);
 }
 

@@ -9,7 +9,9 @@ import type { Releases } from '../fixture.ts';
 export const LOGIN = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'login' } };
 export const DATA = claimOf('data');
 export const filler = (name: string) => configMapIn({ wave: 0 }, name);
-export const prunes = (more: object = {}) => ({ prune: { orphaned: true, ...more } });
+/** Without a grace, a claim would stay for its data, whatever else holds it. */
+export const prunes = (more: object = {}) => ({ prune: { orphaned: true, grace: '0s', ...more } });
+export const KEEPS_DATA = { prune: { orphaned: true } };
 
 export function podOf({ hasClaim = true } = {}) {
   return {
@@ -60,6 +62,11 @@ export function objectsOf(releases: Releases) {
     install: async (name: string, objects: object[], syncPolicy: object = prunes()) => {
       await releases.create({ source: { inline: sourceOf(filler(name), ...objects) }, syncPolicy }, { name });
       await releases.ready('Applied', name);
+    },
+    /** The Secret then has a value that no source has. */
+    setPassword: async () => {
+      const path = `/api/v1/namespaces/${releases.namespace}/secrets/login`;
+      await releases.cluster.api.must('PATCH', path, { stringData: { password: 'by hand' } });
     },
     change: async (name: string, objects: object[]) => {
       await releases.inline(sourceOf(filler(name), ...objects), name);

@@ -75,7 +75,7 @@ test.each(CASES)(
         {
           source: { configMap: { name: 'files' } },
           content: { path: `${name}.yaml` },
-          syncPolicy: { prune: { orphaned: true }, ...ORDERS[order](index) },
+          syncPolicy: { prune: { orphaned: true, grace: '0s' }, ...ORDERS[order](index) },
           ...(hooked.includes(name) && { lifecycleHooks: { preSync: [hook('migrate')] } }),
         },
         { name },
@@ -94,7 +94,7 @@ test('A claim stays if it returns to the source while its prune waits for anothe
   await releases.createConfigMap('files', filesOf('abbb'));
   for (const name of ['a', 'b']) {
     const source = { configMap: { name: 'files', key: `${name}.yaml` } };
-    await releases.create({ source, syncPolicy: { prune: { orphaned: true } } }, { name });
+    await releases.create({ source, syncPolicy: { prune: { orphaned: true, grace: '0s' } } }, { name });
     await releases.ready('Applied', name);
   }
   const [before] = await live();

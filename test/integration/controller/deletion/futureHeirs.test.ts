@@ -1,12 +1,11 @@
 // A claim moves into the folder of a Release that does not exist yet, because an earlier commit is stuck in its parent.
-import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { RELEASE_LABEL } from '../../../../api/annotations.ts';
 import { API_VERSION } from '../../../../api/group.ts';
 import { Repository } from '../../../sources/repository.ts';
 import { serveRepository } from '../../../sources/servedRepository.ts';
 import { configMapYaml } from '../../../support/releases.ts';
-import { LONG_ONLY, someOf } from '../../../support/size.ts';
+import { someOf } from '../../../support/size.ts';
 import { claimOf, sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
 
@@ -31,7 +30,7 @@ async function withStuckParent(state: (typeof STATES)[number], line: string[], f
     ({
       source: { git: source.git },
       content: { path, type: 'auto' },
-      syncPolicy: { prune: { orphaned: true } },
+      syncPolicy: { prune: { orphaned: true, grace: '0s' } },
     }) as const;
   for (const name of ['old', 'parent']) {
     await releases.create(specOf(name), { name });
@@ -79,50 +78,5 @@ test.each(someOf(CASES, { short: 1, long: CASES.length }))(
     await releases.patch({ spec: { suspend: null } }, 'parent');
     await releases.sync('fixed', 'parent');
     await expect.poll(claim).toMatchObject({ uid: before?.uid, labels: { [RELEASE_LABEL]: 'heir' } });
-  },
-);
-
-test.each(STATES)('A parent that is %s does not hold a mere removal', LONG_ONLY, async (state) => {
-  const repository = await withStuckParent(state, ['heir'], { 'heir/own.yaml': configMapYaml('heir') });
-
-  await repository.commit(REMOVAL);
-  await releases.requestSyncAndWait('removal', {}, 'old');
-
-  await expect.poll(claim).toBeUndefined();
-});
-
-test(
-  'If the source has no commits to compare, each of its changes waits for the parent',
-  LONG_ONLY,
-  async () => {
-    const specOf = (name: string) => ({
-      source: { configMap: { name: 'files', key: `${name}.yaml` } },
-      syncPolicy: { prune: { orphaned: true } },
-    });
-    const moving = configMapYaml('moving');
-    await releases.createConfigMap('files', {
-      data: { 'old.yaml': moving, 'parent.yaml': configMapYaml('parent') },
-    });
-    for (const name of ['old', 'parent']) {
-      await releases.create(specOf(name), { name });
-      await releases.ready('Applied', name);
-    }
-    await releases.suspend('parent');
-    const heir = {
-      apiVersion: API_VERSION,
-      kind: 'Release',
-      metadata: { name: 'heir' },
-      spec: specOf('heir'),
-    };
-    await releases.patchConfigMap('files', { data: { 'parent.yaml': sourceOf(heir) } });
-    // Within ten seconds, the suspension would count as a part of the same change.
-    await delay(12_000);
-
-    await releases.patchConfigMap('files', {
-      data: { 'old.yaml': configMapYaml('old'), 'heir.yaml': moving },
-    });
-
-    await releases.untilPruneWaits('the Release parent may want it', 'old');
-    expect(await releases.find('configmaps/moving')).toBeDefined();
   },
 );

@@ -20,7 +20,7 @@ import {
 const releases = useReleases();
 const convoy = useConvoy(releases.cluster);
 const command = (...words: string[]) => convoy(['release', ...words, '-n', releases.namespace]);
-const { uids, waits, install, change, release } = objectsOf(releases);
+const { uids, waits, install, change, release, setPassword } = objectsOf(releases);
 const path = (plural: string, api = '/api/v1') => `${api}/namespaces/${releases.namespace}/${plural}`;
 const create = (plural: string, object: object, api?: string) =>
   releases.cluster.api.must('POST', path(plural, api), object);
@@ -99,6 +99,7 @@ test.for([
 test('The password of a StatefulSet stays as long as its claim, also after a restart', async () => {
   await install('app', [LOGIN, statefulSetOf('Retain')]);
   await untilClaimOfTemplate();
+  await setPassword();
   const before = await uids('data-db-0');
 
   await change('app', []);
@@ -116,39 +117,34 @@ test(
   LONG_ONLY,
   async () => {
     await install('app', [LOGIN]);
+    await setPassword();
     await install('db', [DATA, workloadOf()], prunes({ confirm: ['PersistentVolumeClaim'] }));
     const before = await uids();
     await change('db', []);
     await change('app', []);
     await expect.poll(waits).toEqual({ Secret: 'Claim' });
 
-    expect(await command('prune', 'app')).toMatchObject({ code: 0 });
+    expect(await command('prune', 'app', 'secret/login')).toMatchObject({ code: 0 });
     expect(await uids()).toEqual({ ...before, secret: undefined });
     await command('prune', 'db');
   },
 );
 
 test.for([
-  ['a parent prunes it', () => change('app', []), true],
-  ['a user deletes its parent', () => releases.deleteAndWait(), false],
-] as const)(
-  'If %s, a Release leaves the password of its claim: %s',
-  LONG_ONLY,
-  async ([, remove, isLeft]) => {
-    await install('app', [childOf('db', [LOGIN, statefulSetOf('Retain')])]);
-    await untilClaimOfTemplate();
-    await releases.ready('Applied', 'db');
-    const before = await uids('data-db-0');
+  ['a parent prunes it', () => change('app', [])],
+  ['a user deletes its parent', () => releases.deleteAndWait()],
+] as const)('If %s, a Release leaves the password of its claim', LONG_ONLY, async ([, remove]) => {
+  await install('app', [childOf('db', [LOGIN, statefulSetOf('Retain')])]);
+  await untilClaimOfTemplate();
+  await releases.ready('Applied', 'db');
+  await setPassword();
+  const before = await uids('data-db-0');
 
-    await remove();
+  await remove();
 
-    await expect.poll(() => releases.listed()).not.toContain('login');
-    expect([await release('db'), await uids('data-db-0')]).toEqual([
-      undefined,
-      isLeft ? before : { ...before, secret: undefined },
-    ]);
-  },
-);
+  await expect.poll(() => releases.listed()).not.toContain('login');
+  expect([await release('db'), await uids('data-db-0')]).toEqual([undefined, before]);
+});
 
 test('A claim that was made by hand outlasts each Release that applies it', async () => {
   await create('persistentvolumeclaims', DATA);
@@ -194,9 +190,10 @@ test(
 test('The password of a claim stays if the workload changes to others', LONG_ONLY, async () => {
   const renamed = JSON.stringify([LOGIN, DATA, workloadOf()]).replaceAll(/:"(login|data)"/g, ':"new-$1"');
   await install('app', [LOGIN, DATA, workloadOf('Deployment', { replicas: 0 })], prunes({ grace: '1h' }));
+  await setPassword();
   await change('app', JSON.parse(renamed) as object[]);
   await releases.sync();
-  await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Secret: 'Claim' });
+  await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Secret: 'Grace' });
 });
 
 test(
@@ -205,6 +202,7 @@ test(
   async () => {
     await install('app', [LOGIN, statefulSetOf('Retain')]);
     await untilClaimOfTemplate();
+    await setPassword();
     await releases.suspend();
     await releases.cluster.kubectl(
       'delete',
@@ -243,7 +241,7 @@ test(
     await expect.poll(waits).toEqual({ Password: 'Workload' });
     await change('app', []);
     await releases.sync();
-    await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Claim' });
+    await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Grace' });
 
     expect(await command('prune', 'app')).toMatchObject({ code: 0 });
     expect(await releases.listed()).toEqual(['app']);

@@ -21,7 +21,7 @@ async function move(object: object, path: string, { syncPolicy = {}, beside, end
   });
   const source = (key: string) => ({ configMap: { name: 'repository', key } });
   await releases.create(
-    { source: source('old.yaml'), syncPolicy: { prune: { orphaned: true } } },
+    { source: source('old.yaml'), syncPolicy: { prune: { orphaned: true, grace: '0s' } } },
     { name: 'old' },
   );
   await releases.create({ source: source('heir.yaml'), syncPolicy }, { name: 'heir' });

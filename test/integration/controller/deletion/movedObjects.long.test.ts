@@ -8,7 +8,7 @@ import { hook } from '../hookObjects.ts';
 
 const releases = useReleases();
 
-const syncPolicy = { prune: { orphaned: true } };
+const syncPolicy = { prune: { orphaned: true, grace: '0s' } };
 const map = (name: string, metadata = {}, by = 'app') => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',

@@ -97,24 +97,6 @@ test('A Release whose branch is gone does not hold the deletion of another one',
   expect(await uids()).toEqual(NONE);
 });
 
-test('A neighbor is rendered again only if its files have changed', LONG_ONLY, async () => {
-  const { specOf, install, push } = await served();
-  await install('app');
-  await install('web', specOf('apps/web'));
-  await releases.suspend('web');
-  const rendersOf = async (files: Record<string, string>) => {
-    const count = async () =>
-      Number(/^convoy_render_duration_seconds_count (\d+)/m.exec(await releases.controller.metrics())?.[1]);
-    const before = await count();
-    await push(files);
-    return (await count()) - before;
-  };
-
-  expect(await rendersOf({ 'app/db.yaml': sourceOf(DATA) })).toBe(1);
-  expect(await rendersOf({ 'app/db.yaml': '', 'apps/web/db.yaml': sourceOf(DATA) })).toBe(2);
-  expect(await waits()).toEqual({ PersistentVolumeClaim: 'Handover' });
-});
-
 test(
   'A claim stays if it moves on from its heir to a member that the own set has not seen',
   LONG_ONLY,

@@ -14,7 +14,7 @@ import { useSet } from '../sets/fixture.ts';
 const releases = useReleases();
 useSet(releases);
 
-const syncPolicy = { prune: { orphaned: true } };
+const syncPolicy = { prune: { orphaned: true, grace: '0s' } };
 const APP = [deploymentIn({ wave: 0 }, 'web'), claimOf('data')];
 const ALWAYS = { 'convoy.kumodo.io/adoption-policy': 'Always' };
 const specOf = (objects: object[]) => ({ source: { inline: sourceOf(...objects) }, syncPolicy });

@@ -5,7 +5,7 @@ import { boatCrdYaml, boatYaml, namespaceYaml } from '../objects.ts';
 
 const releases = useReleases();
 
-const PRUNE = { prune: { orphaned: true } };
+const PRUNE = { prune: { orphaned: true, grace: '0s' } };
 const KEEP = configMapYaml('keep');
 const HOLD = 'test.convoy.kumodo.io/hold';
 

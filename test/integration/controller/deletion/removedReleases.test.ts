@@ -9,7 +9,7 @@ import { useReleases } from '../fixture.ts';
 
 const releases = useReleases();
 
-const PRUNES = { prune: { orphaned: true } };
+const PRUNES = { prune: { orphaned: true, grace: '0s' } };
 const DATA = claimOf('data');
 const filler = (name: string) => configMapIn({ wave: 0 }, name);
 const child = (name: string, objects: object[], { annotations = {}, syncPolicy = {} } = {}) => ({

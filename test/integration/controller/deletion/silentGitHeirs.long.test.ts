@@ -23,7 +23,11 @@ test('Older files that another Release keeps do not count, and random values are
   for (const [name, branch] of Object.entries({ old: 'main', heir: 'HEAD', other: 'HEAD' })) {
     const content = { path: name, type: 'auto' } as const;
     await releases.create(
-      { source: { git: { ...git, branch } }, content, syncPolicy: { prune: { orphaned: true } } },
+      {
+        source: { git: { ...git, branch } },
+        content,
+        syncPolicy: { prune: { orphaned: true, grace: '0s' } },
+      },
       { name },
     );
     await releases.ready('Applied', name);

@@ -27,7 +27,7 @@ async function install() {
   await releases.createConfigMap('repository', { data });
   for (const name of ['old', 'heir']) {
     const source = { configMap: { name: 'repository', key: `${name}.yaml` } };
-    await releases.create({ source, syncPolicy: { prune: { orphaned: true } } }, { name });
+    await releases.create({ source, syncPolicy: { prune: { orphaned: true, grace: '0s' } } }, { name });
     await releases.ready('Applied', name);
   }
   return (await claim())?.uid;

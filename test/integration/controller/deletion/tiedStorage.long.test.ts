@@ -49,7 +49,7 @@ const liveVolume = () => releases.findAt(`/api/v1/persistentvolumes/${releases.n
 const untilBound = () => expect.poll(liveVolume).toMatchObject({ status: { phase: 'Bound' } });
 
 async function install(objects: object[], more = {}) {
-  const syncPolicy = { prune: { orphaned: true } };
+  const syncPolicy = { prune: { orphaned: true, grace: '0s' } };
   await releases.create({ source: { inline: sourceOf(other, ...objects) }, syncPolicy, ...more });
   await releases.ready('Applied');
 }

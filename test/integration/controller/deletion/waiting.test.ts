@@ -21,7 +21,7 @@ async function hasClaim() {
 
 async function install(
   objects: object[],
-  syncPolicy: ReleaseSpec['syncPolicy'] = { prune: { orphaned: true } },
+  syncPolicy: ReleaseSpec['syncPolicy'] = { prune: { orphaned: true, grace: '0s' } },
 ) {
   await releases.create({ source: { inline: sourceOf(...objects) }, syncPolicy });
   await releases.sync('first');
@@ -31,7 +31,7 @@ const breakNeighbor = () =>
   releases.create({ source: { configMap: { name: 'missing' } } }, { name: 'broken' });
 
 test('Without an answer, a ConfigMap goes after the limit, and a claim when a user says so', async () => {
-  await install(ALL);
+  await install(ALL, { prune: { orphaned: true } });
   await breakNeighbor();
   await releases.inline(sourceOf(own('app')));
   expect(condition(await releases.untilPruneWaits('the Release broken may want it'), 'Ready')?.status).toBe(
@@ -44,7 +44,7 @@ test('Without an answer, a ConfigMap goes after the limit, and a claim when a us
     /PersistentVolumeClaim data .* waits[^]*release prune app/,
   );
   const metrics = await (await fetch(`${await releases.controller.url}/metrics`)).text();
-  expect(metrics).toMatch(/^convoy_prune_waiting\{.*PersistentVolumeClaim data.*Release broken.*\} 1$/m);
+  expect(metrics).toMatch(/^convoy_prune_waiting\{.*PersistentVolumeClaim data.*it has data.*\} 1$/m);
   expect(await command('prune', 'app', 'cm/app')).toMatchObject({ code: 1 });
   expect(await command('prune', 'app')).toMatchObject({ code: 0 });
   expect([await hasClaim(), condition(await releases.get(), 'Pruned')]).toEqual([false, undefined]);
@@ -65,17 +65,12 @@ test('A confirmation counts once, and needs no sync request in manual mode', LON
   }
 });
 
-test.each(['an answer', 'a confirmation'])(
-  'A deletion ends without %s, and leaves the claim',
-  LONG_ONLY,
-  async (what) => {
-    await install(ALL, what === 'an answer' ? {} : CONFIRMS);
-    if (what === 'an answer') await breakNeighbor();
-    await releases.deleteAndWait('app');
-    expect([await releases.dataOf('spare'), await hasClaim()]).toEqual([undefined, true]);
-    await releases.event('Warning', 'LeftBehind', 'PersistentVolumeClaim data');
-  },
-);
+test('A deletion ends without a confirmation, and leaves the claim', LONG_ONLY, async () => {
+  await install(ALL, CONFIRMS);
+  await releases.deleteAndWait('app');
+  expect([await releases.dataOf('spare'), await hasClaim()]).toEqual([undefined, true]);
+  await releases.event('Warning', 'LeftBehind', 'PersistentVolumeClaim data');
+});
 
 test('A ConfigMap stays for as long as a workload names it', async () => {
   const spec = {

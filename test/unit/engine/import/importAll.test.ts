@@ -141,7 +141,7 @@ test.each([
   expect(JSON.stringify(ofHelm(config, manifest).release).includes('canary')).toBe(isPrinted);
 });
 
-const PRUNES = { orphaned: true, grace: '24h' };
+const PRUNES = { orphaned: true };
 const synced = (policy: string) => application(`source: {${GIT}}, syncPolicy: {${policy}}`);
 
 test.each([
@@ -160,11 +160,11 @@ test.each([
   ['a Kustomization that prunes', flux('Kustomization', 'prune: true'), PRUNES],
   ['a Kustomization that does not prune', flux('Kustomization', 'prune: false'), undefined],
   ['a HelmRelease', flux('HelmRelease', 'interval: 5m'), PRUNES],
-])('A Release gets a grace if it prunes: %s', (_, text, prune) => {
+])('A Release prunes as the other tool does, without a grace: %s', (_, text, prune) => {
   expect(imported(text).map(({ release }) => release?.spec.syncPolicy?.prune)).toEqual([prune]);
 });
 
-test('The Release for a Helm release prunes with a grace', () => {
+test('The Release for a Helm release prunes without a grace', () => {
   expect(ofHelm({}, '').release?.spec.syncPolicy?.prune).toEqual(PRUNES);
 });
 

@@ -49,11 +49,11 @@ const template = (name: string, source: string) => `
       source: {repoURL: "https://git.example/a", ${source}}`;
 
 test.each([
-  ['only the set prunes', 'sync', false, { grace: '24h' }],
-  ['only its Releases prune', 'create-update', true, { orphaned: true, grace: '24h' }],
-  ['both prune', 'sync', true, { orphaned: true, grace: '24h' }],
+  ['only the set prunes', 'sync', false, undefined],
+  ['only its Releases prune', 'create-update', true, { orphaned: true }],
+  ['both prune', 'sync', true, { orphaned: true }],
   ['nothing prunes', 'create-update', false, undefined],
-])('The template has a grace if the set or its Releases prune: %s', async (_, policy, prunes, prune) => {
+])('The template prunes as the Applications do, without a grace: %s', async (_, policy, prunes, prune) => {
   const releases = await releasesOf(`
   generators: [{clusters: {}}]
   syncPolicy: {applicationsSync: ${policy}}

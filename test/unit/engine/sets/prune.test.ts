@@ -124,22 +124,22 @@ test.for<
 );
 
 test.for([
-  ['has just left', undefined, 7_200_000, 'waits'],
-  ['has left 59 minutes ago', 0, 3_540_000, 'waits'],
-  ['has left an hour ago', 0, 3_600_000, 'is due'],
-] as const)('An orphan with storage and a grace of an hour that %s', ([, sinceMs, nowMs, expected]) => {
-  const graces = [{ uid: '1', since: new Date(sinceMs ?? nowMs).toISOString() }];
-  const status = sinceMs === undefined ? {} : { graces };
-  const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } }, status } as ReleaseSet;
-  const orphans = [{ ...TYPE, metadata: { name: 'old', uid: '1' }, spec: { source: {} } }];
+  ['has just left', undefined, {}, 0, 'is due'],
+  ['was in its grace at the upgrade', 0, {}, 3_540_000, 'waits'],
+  ['is at the end of that grace', 0, {}, 3_600_000, 'is due'],
+  ['may have had the longer grace of a child', 0, { bringsReleases: true }, 3_600_000, 'waits'],
+] as const)('An orphan with a grace of an hour that %s', ([, sinceMs, status, nowMs, expected]) => {
+  const graces = sinceMs === undefined ? [] : [{ uid: '1', since: new Date(sinceMs).toISOString() }];
+  const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } }, status: { graces } };
+  const spec = { source: {}, syncPolicy: { prune: { grace: '1h' } } };
+  const orphans = [{ ...TYPE, metadata: { name: 'old', uid: '1' }, spec, status }];
   const latest = { releases: new Map(), origins: new Map() };
-  const graceMs = new Map([['old', 3_600_000]]);
 
   const decided = decidePrune(
-    { set, latest, members: [], orphans, graceMs, now: new Date(nowMs) },
+    { set: set as ReleaseSet, latest, members: [], orphans, now: new Date(nowMs) },
     () => true,
   );
 
-  expect(decided.status.graces).toEqual(graces);
+  expect(decided.status.graces).toEqual(expected === 'waits' ? graces : undefined);
   expect(decided.status.prunes === undefined ? 'waits' : 'is due').toBe(expected);
 });

@@ -1,0 +1,139 @@
+// A deleted Release leaves its data, which can be found, taken over or deleted.
+import { expect, test } from 'vitest';
+import { LEFT_BY_LABEL } from '../../../../api/annotations.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
+import { claimOf, sourceOf } from '../../../support/wavedObjects.ts';
+import { ends } from '../../apply/fixture.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
+import { useReleases } from '../fixture.ts';
+import { useSet } from '../sets/fixture.ts';
+import {
+  childOf,
+  DATA,
+  filler,
+  KEEPS_DATA,
+  LOGIN,
+  NONE,
+  objectsOf,
+  statefulSetOf,
+  workloadOf,
+} from './database.ts';
+
+const releases = useReleases();
+const set = useSet(releases);
+const convoy = useConvoy(releases.cluster);
+const command = (...words: string[]) => convoy([...words, '-n', releases.namespace]);
+const { uids, install, change, release, ownerOfClaim, setPassword } = objectsOf(releases);
+
+const claimsPath = () => `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
+const untilClaimOfTemplate = () => releases.cluster.api.waitForNamed(claimsPath(), 'data-db-0', () => true);
+
+/** The commands of `doctor` for this namespace. */
+async function advised() {
+  const { findings } = JSON.parse((await convoy(['doctor', '-o', 'json'])).stdout) as {
+    findings: { fix: string[] }[];
+  };
+  return findings
+    .flatMap(({ fix }) => fix)
+    .filter((line) => line.startsWith('kubectl delete') && line.endsWith(` -n ${releases.namespace}`));
+}
+
+test('A removed Release stops, its parent names its data, and a successor continues with that', async () => {
+  const database = [LOGIN, DATA, workloadOf()];
+  await install('app', [childOf('db', database, {})]);
+  await releases.ready('Applied', 'db');
+  await setPassword();
+  const before = await uids();
+
+  await change('app', []);
+
+  await releases.untilGone('release', 'db');
+  expect([await releases.find('deployments/db', '/apis/apps/v1'), await uids()]).toEqual([undefined, before]);
+  await releases.event('Warning', 'LeftBehind', 'the removed Release db has left');
+  const deletion = 'kubectl delete persistentvolumeclaim/data secret/login';
+  await expect
+    .poll(async () => (await command('release', 'why', 'app', '-o', 'json')).stdout)
+    .toContain(deletion);
+
+  await install('next', database);
+  expect([await uids(), await ownerOfClaim()]).toEqual([before, 'next']);
+  expect(JSON.stringify((await releases.find('persistentvolumeclaims/data'))?.metadata.labels)).not.toContain(
+    LEFT_BY_LABEL,
+  );
+  expect((await command('release', 'why', 'app')).stdout).not.toContain('has left');
+});
+
+test('`doctor` lists the data of a deleted Release while nothing uses it, and its command deletes that', async () => {
+  const database = [LOGIN, statefulSetOf('Retain')];
+  await install('app', database, KEEPS_DATA);
+  await untilClaimOfTemplate();
+  await setPassword();
+  const before = await uids('data-db-0');
+  expect(await ends(0, command('delete', 'app'))).toMatch(/These stay:[^]*Secret login[^]*data-db-0/);
+  expect(await uids('data-db-0')).toEqual(before);
+
+  await install('next', database, KEEPS_DATA);
+  expect(await advised()).toEqual([]);
+
+  await releases.deleteAndWait('next');
+  await expect.poll(advised).toHaveLength(1);
+  await releases.cluster.kubectl(...((await advised())[0] ?? '').split(' ').slice(1));
+  expect(await uids('data-db-0')).toEqual(NONE);
+});
+
+test('`doctor` lists the claim of a Release that was deleted without its objects', LONG_ONLY, async () => {
+  await install('app', [DATA], { deletionPolicy: 'Orphan' });
+  expect(await advised()).toEqual([]);
+  await releases.deleteAndWait();
+  expect(await advised()).toEqual([`kubectl delete persistentvolumeclaim/data -n ${releases.namespace}`]);
+});
+
+test('`delete --with-data` reaches child Releases and the claims of templates, but nothing that is marked', async () => {
+  const kept = {
+    ...claimOf('kept'),
+    metadata: { name: 'kept', annotations: { 'helm.sh/resource-policy': 'keep' } },
+  };
+  await install('app', [DATA, childOf('other', [kept], {})], KEEPS_DATA);
+  await install('parent', [childOf('team', [childOf('db', [LOGIN, statefulSetOf('Retain')], {})], {})], {});
+  await untilClaimOfTemplate();
+  for (const name of ['other', 'db']) await releases.ready('Applied', name);
+  await setPassword();
+
+  await ends(0, command('delete', 'parent', '--with-data'));
+  await ends(0, command('delete', 'app', '--with-data'));
+
+  const left = await releases.cluster.kubectl('get', 'pvc', '-n', releases.namespace, '-o', 'name');
+  expect([left.trim(), await uids()]).toEqual(['persistentvolumeclaim/kept', NONE]);
+});
+
+const FLEET = { fleet: { ownAccounts: ['own'], canary: { soak: '1s' }, waves: [{ soak: '1s' }] } };
+
+test.for([{}, FLEET])(
+  'A set with %j deletes a Release at once, and names its data',
+  LONG_ONLY,
+  async (more) => {
+    const element = (name: string, ...objects: object[]) => ({
+      name,
+      text: sourceOf(filler(name), ...objects),
+    });
+    const generators = (...list: object[]) => [{ as: 'app', list }];
+    await set.create({
+      generators: generators(element('web'), element('db', DATA)),
+      template: {
+        metadata: { name: '<< app.name >>', labels: { 'convoy.kumodo.io/account': 'own' } },
+        spec: { source: { inline: '<< app.text >>' } },
+      },
+      ...{ application: 'app.name', prune: { orphaned: true }, ...more },
+    });
+    const { metadata } = await set.until('ReleasesReady', '2 Releases');
+    const before = await uids();
+
+    await set.edit({ generators: generators(element('web')) });
+
+    await expect.poll(() => release('db')).toBeUndefined();
+    await expect
+      .poll(async () => (await command('set', 'why', metadata.name)).stdout)
+      .toContain('kubectl delete persistentvolumeclaim/data');
+    expect(await uids()).toEqual(before);
+  },
+);
