@@ -7,8 +7,8 @@ export interface Sight {
   /** The keys of the ConfigMap, and those of the Secret. */
   settings: string[];
   secrets: string[];
-  /** The hooks that have run in this step. */
-  hooks: { name: string; version: string }[];
+  /** The hooks that have run in this step. A late one has ended after the ConfigMap was written. */
+  hooks: { name: string; version: string; isLate: boolean }[];
   isPinned: boolean;
 }
 
@@ -28,7 +28,8 @@ export function judge(
 ): { data: Data; findings: string[] } {
   const { version, password, hooks, isPinned } = sight;
   const isSeeded = hooks.some(({ name }) => name === 'seed');
-  const migrations = isPinned ? [] : hooks.filter(({ name }) => name === 'migrate').map((one) => one.version);
+  const inTime = hooks.filter(({ name, isLate }) => name === 'migrate' && !isLate);
+  const migrations = isPinned ? [] : inTime.map((one) => one.version);
   const known = before ?? { migrated: [], password, hasKey: false };
   const data = { ...known, migrated: [...known.migrated, ...migrations] };
   const broken = {

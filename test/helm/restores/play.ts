@@ -79,7 +79,8 @@ class Team {
     if (this.#failure !== undefined) {
       if (this.#application.isChild) await this.#settled('parent');
       await this.#settled();
-      return [];
+      const isAhead = this.#failure === 'failed migration' && (await this.#runs(this.#version));
+      return isAhead ? [`version ${this.#version} runs although its upgrade hook has failed`] : [];
     }
     const sight = await this.#look();
     const { data, findings } = judge(this.#data, sight, { hasInstallHook: this.#application.isChart });
@@ -286,32 +287,50 @@ class Team {
     return release;
   }
 
+  /** A restore may have brought no workload. */
+  async #runs(version: number): Promise<boolean> {
+    const { body } = await this.#releases.cluster.api.request('GET', this.#workloadPath);
+    return inPod(body, 'args/0') === String(version);
+  }
+
+  get #workloadPath(): string {
+    const plural = this.#application.hasClaimTemplate ? 'statefulsets' : 'deployments';
+    return `/apis/apps/v1/namespaces/${this.#target}/${plural}/web`;
+  }
+
   async #look(): Promise<Sight> {
     const { api } = this.#releases.cluster;
     if (this.#application.isChild) await this.#settled('parent');
     const { spec } = await this.#settled();
     const read = (path: string, group = 'api/v1') =>
       api.must('GET', `/${group}/namespaces/${this.#target}/${path}`);
-    const { hasClaimTemplate } = this.#application;
     // The data is where the claim is.
     await api.waitFor(`/api/v1/namespaces/${this.#target}/persistentvolumeclaims`, () => true);
     const [web, settings, db, jobs] = await Promise.all([
-      read(`${hasClaimTemplate ? 'statefulsets' : 'deployments'}/web`, 'apis/apps/v1'),
+      api.must('GET', this.#workloadPath),
       read('configmaps/settings'),
       read('secrets/db'),
       read('jobs', 'apis/batch/v1'),
     ]);
     const fresh = (jobs['items'] as KubeObject[]).filter(({ metadata }) => !this.#jobs.has(metadata.uid));
     for (const { metadata } of fresh) this.#jobs.add(metadata.uid);
-    const inPod = (object: unknown, field: string) =>
-      valueAt(object, `/spec/template/spec/containers/0/${field}`) as string;
+    // The workload cannot tell when it was applied, since its status is written later.
+    const appliedAt = Number(settings.metadata.resourceVersion);
     return {
       version: inPod(web, 'args/0'),
       password: atob(valueAt(db, '/data/password') as string),
       settings: Object.keys(settings['data'] as object),
       secrets: Object.keys(db['data'] as object),
-      hooks: fresh.map((job) => ({ name: inPod(job, 'name'), version: inPod(job, 'args/0') })),
+      hooks: fresh.map((job) => ({
+        name: inPod(job, 'name'),
+        version: inPod(job, 'args/0'),
+        isLate: Number(job.metadata.resourceVersion) > appliedAt,
+      })),
       isPinned: spec.pin !== undefined,
     };
   }
+}
+
+function inPod(object: unknown, field: string): string {
+  return valueAt(object, `/spec/template/spec/containers/0/${field}`) as string;
 }
