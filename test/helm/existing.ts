@@ -143,9 +143,16 @@ class Side {
   }
 
   /** All that a command which refuses must leave as it is. */
-  async state(): Promise<string> {
+  async state(pieces: readonly Piece[]): Promise<string> {
     const objects = await objectsIn(this.#cluster, this.#place.namespace);
-    return JSON.stringify([versionsOf(objects), objects['Release/app']?.metadata['generation']]);
+    // Most pieces are of other kinds than these objects, or in another place.
+    const versionOf = async (piece: Piece) =>
+      (await this.#cluster.api.request('GET', this.#pathOf(piece))).body.metadata.resourceVersion;
+    return JSON.stringify([
+      versionsOf(objects),
+      objects['Release/app']?.metadata['generation'],
+      await Promise.all(pieces.map(versionOf)),
+    ]);
   }
 
   #objectOf(piece: Piece, annotations: object, labels: object = {}): object {
@@ -196,11 +203,13 @@ class Side {
 export async function differencesWithExisting(cluster: Cluster, seed: number): Promise<string[]> {
   const [judge, judged] = await Promise.all([Side.open(cluster, 'helm'), Side.open(cluster, 'convoy')]);
   const story: string[] = [];
-  for (const step of drawSteps(chanceOf(seed))) {
+  const steps = drawSteps(chanceOf(seed));
+  const all = [...new Set(steps.flatMap(({ pieces }) => pieces))];
+  for (const step of steps) {
     story.push(JSON.stringify(step));
     await Promise.all([judge.prepare(step), judged.prepare(step)]);
     for (const takes of new Set([step.takes, true])) {
-      const before = await judged.state();
+      const before = await judged.state(all);
       const [helm, convoy] = await Promise.all([judge.upgrade(step, takes), judged.upgrade(step, takes)]);
       if (helm.code !== 0 && !helm.stderr.includes('invalid ownership metadata'))
         throw new Error(helm.stderr);
@@ -208,7 +217,7 @@ export async function differencesWithExisting(cluster: Cluster, seed: number): P
       const differences = [
         helm.code !== convoy.code && `exit codes: helm ${helm.code}, Convoy ${convoy.code}`,
         expected !== found && `written by: helm ${expected}, Convoy ${found}`,
-        helm.code !== 0 && before !== (await judged.state()) && 'the refusal has changed something',
+        helm.code !== 0 && before !== (await judged.state(all)) && 'the refusal has changed something',
       ].filter((one) => one !== false);
       if (differences.length > 0)
         return [...differences, ...story, helm.stderr, convoy.stdout + convoy.stderr];
