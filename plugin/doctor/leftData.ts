@@ -6,8 +6,7 @@ import { firstLines } from '../../api/text.ts';
 import { findLeftData } from '../../apply/delete/leftData.ts';
 import type { Session } from '../../client/session/session.ts';
 import { asTarget } from '../../client/session/target.ts';
-import { isCustom } from '../../engine/prune/data.ts';
-import { deleteCommands, NEEDS_OPERATOR } from '../../engine/status/warnings.ts';
+import { deleteCommands, operatorNote } from '../../engine/status/warnings.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Facts } from './facts.ts';
 import { type Finding, warning } from './finding.ts';
@@ -26,11 +25,10 @@ export async function leftDataFindings(session: Session, facts: Facts): Promise<
     `the deleted Release ${labels?.[LEFT_BY_LABEL] ?? labels?.[RELEASE_LABEL] ?? ''} has left data${namespace === undefined ? '' : ` in ${namespace}`}`;
   return [...Map.groupBy(found, ownerOf)].flatMap(([what, objects]) => {
     const keys = objects.map(keyOf);
-    const when = keys.some(isCustom) ? `, ${NEEDS_OPERATOR}` : '';
     return warning(
       what,
       [
-        `apply a Release that has these objects. Or, if nobody needs the data, delete it${when}:`,
+        `apply a Release that has these objects. Or, if nobody needs the data, delete it${operatorNote(keys)}:`,
         ...deleteCommands(keys),
       ],
       firstLines(keys, NAMED, describe).join(', '),

@@ -8,7 +8,7 @@ export type Live = ReadonlyMap<string, KubeObject>;
 const USED = [DATABASE.claim, DATABASE.secret];
 
 /** The Secrets that a chart may generate. The data on the claim of the database needs both. */
-export const PASSWORDS = [DATABASE.secret, WEB.key];
+const PASSWORDS = [DATABASE.secret, WEB.key];
 
 /** What must hold after each commit. It knows Git, and what it has seen on the cluster before. */
 export class Truths {

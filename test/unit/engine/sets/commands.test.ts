@@ -12,7 +12,7 @@ type Running = Awaited<ReturnType<typeof running>>;
 
 const why = ({ world }: Running): string =>
   setWhyPage(
-    { set: world.set, releases: [], causes: new Map() },
+    { set: world.set, releases: [], causes: new Map(), left: [] },
     { now: new Date(START), width: 200, paint: plain },
   ).join('\n');
 
