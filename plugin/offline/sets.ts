@@ -18,14 +18,14 @@ export async function releasesOfSets(objects: readonly KubeObject[], namespace: 
 }
 
 /**
- * The Releases of a valid set, or why it cannot be expanded. A set whose generators need a server, or Clusters that the files lack, is
+ * Why a set cannot be expanded; nothing if it can. A set whose generators need a server, or Clusters that the files lack, is
  * not tried.
  */
 export async function tryExpansion(
   object: KubeObject,
   others: readonly KubeObject[],
   namespace: string,
-): Promise<{ releases: Release[]; problems: readonly string[] }> {
+): Promise<readonly string[]> {
   const { sets, clusters } = await setsAmong(
     [object, ...others.filter(({ kind }) => kind === 'Cluster')],
     namespace,
@@ -34,11 +34,12 @@ export async function tryExpansion(
   const isAtHand = set?.spec.generators.every(
     (one) => one.list !== undefined || (one.clusters !== undefined && clusters.length > 0),
   );
-  if (set === undefined || isAtHand !== true) return { releases: [], problems: [] };
+  if (set === undefined || isAtHand !== true) return [];
   try {
-    return { releases: await expandOffline(set, clusters), problems: [] };
+    await expandOffline(set, clusters);
+    return [];
   } catch (error) {
     if (!(error instanceof CliProblem)) throw error;
-    return { releases: [], problems: error.why };
+    return error.why;
   }
 }

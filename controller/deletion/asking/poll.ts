@@ -46,10 +46,7 @@ export type Reply = { from: ReleaseOrSet } &
     /** It makes the Release that is being deleted again. */
     | { kind: 'makes it again' }
     | NoAnswer
-  ) & {
-    /** It is about a version of the asking Release that was left on purpose, and so counts only for data. */
-    isAbandoned?: boolean;
-  };
+  );
 
 export interface PollOptions {
   /** The render of the Release that asks. `inputs` is absent if it is not what its source has. */
@@ -237,9 +234,9 @@ export class Poll {
     const coming = this.#comingIn(wantedObjects, isApplied).filter(
       (child) => !isItself(child) || deletionTimestamp === undefined,
     );
-    if (coming.length === 0) return replies;
-    const isAbandoned = hasGoneBack(from) && coming.some(isItself);
-    return [...replies, { kind: 'no answer', from, why: NOT_APPLIED, coming, isAbandoned, isNew: isApplied }];
+    // A parent that has gone back has left the other version of this Release on purpose.
+    if (coming.length === 0 || (hasGoneBack(from) && coming.some(isItself))) return replies;
+    return [...replies, { kind: 'no answer', from, why: NOT_APPLIED, coming, isNew: isApplied }];
   }
 
   /** The Releases and sets of a render that do not exist like that yet. */

@@ -99,7 +99,7 @@ class Tally {
   /** @returns none if the reply concerns none of the objects */
   async #describe(reply: Reply, entries: readonly InventoryEntry[]): Promise<Relative[]> {
     const { release } = this.#run;
-    const { from, isAbandoned = false } = reply;
+    const { from } = reply;
     const concerned = await this.#concernedBy(reply, entries);
     if (concerned.length === 0) return [];
     const denied = await filtered(concerned, async (entry) => !(await this.#counts(reply, entry)));
@@ -107,12 +107,7 @@ class Tally {
     if (denied.length < concerned.length)
       for (const one of [from, ...this.#poll.families.ancestorsOf(from), ...coming])
         this.#awaited.add(storeKey(one));
-    const relative = {
-      ...asNeighbor(from, release),
-      denied: keysOf(denied),
-      isAsker: from === release,
-      isAbandoned,
-    };
+    const relative = { ...asNeighbor(from, release), denied: keysOf(denied), isAsker: from === release };
     switch (reply.kind) {
       case 'makes it again':
         return [{ ...relative, ...asNeighbor(release, release), renders: keysOf(entries) }];

@@ -41,7 +41,6 @@ const RELATIVES = {
   names: { ...other, names: BOTH },
   denied: { ...other, renders: BOTH, names: BOTH, denied: BOTH },
   itself: { ...other, renders: BOTH, isAsker: true },
-  abandoned: { ...other, noAnswer: { why: 'it goes back', about: BOTH, since: Infinity }, isAbandoned: true },
   'removed, renders': { ...other, renders: BOTH, isRemoved: true },
   'removed, names': { ...other, names: BOTH, isRemoved: true },
 } satisfies Record<string, Relative>;
@@ -156,7 +155,6 @@ describe.each<[string, [Case, string, string][]]>([
       [{ relatives: ['denied', 'long broken'] }, 'go', 'go'],
       [{ relatives: ['itself'] }, 'Handover', 'Handover'],
       [{ relatives: ['itself'], leaving: { goesBack: true } }, 'go', 'go'],
-      [{ relatives: ['abandoned'] }, 'go', 'Answer'],
       [{ relatives: ['silent'], leaving: WAITED, now: LIMIT - 1 }, 'Answer', 'Answer'],
       [{ relatives: ['silent'], leaving: WAITED, now: LIMIT }, 'go', 'go'],
       [{ relatives: ['silent'], leaving: { goesBack: true } }, 'go', 'Answer'],
