@@ -68,6 +68,14 @@ export async function usersIn(
   return { users, isUnseen: usual.every((items) => items === undefined) };
 }
 
+/** Those that nothing owns, and that are not being deleted. */
+export async function workloadsIn(nearby: Nearby, namespace: string): Promise<KubeObject[]> {
+  const lists = await Promise.all([...WRITTEN, ...MADE].map((type) => nearby.list(type, namespace)));
+  return lists
+    .flatMap((items) => items ?? [])
+    .filter((one) => !isOver(one) && !one.metadata.ownerReferences && !one.metadata.deletionTimestamp);
+}
+
 async function usersAmong(
   nearby: Nearby,
   objects: readonly KubeObject[],

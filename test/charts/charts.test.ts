@@ -99,7 +99,7 @@ async function specOf({ valuesFile }: GivenChart, archive: Buffer, releases: Rel
       type: 'helm',
       helm: { valuesFrom: [{ kind: 'ConfigMap', name: 'values' }], deleteHooks: true },
     },
-    syncPolicy: { prune: { orphaned: true } },
+    syncPolicy: { prune: { orphaned: true, grace: '0s' } },
   };
 }
 

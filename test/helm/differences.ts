@@ -21,6 +21,13 @@ interface Difference {
 /** All that Convoy is meant to do differently from Helm. */
 export const DIFFERENCES: readonly Difference[] = [
   {
+    row: [
+      'an upgrade, a rollback or a deletion removes data',
+      'deletes it',
+      'keeps it, unless `prune.grace` is set',
+    ],
+  },
+  {
     row: ['`keep` is only on the live object, or not in lower case', 'may delete the object', 'keeps it'],
     explains: ({ fact, convoy, past, sequence }) =>
       fact === 'ConfigMap data isNew' &&

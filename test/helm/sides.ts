@@ -163,7 +163,7 @@ export class Convoy implements Tool {
         type: 'helm',
         helm: { ...given, releaseName: `app${target.suffix}`, set, deleteHooks: true },
       },
-      syncPolicy: { prune: { orphaned: true } },
+      syncPolicy: { prune: { orphaned: true, grace: '0s' } },
       healthAssessment: { deadline: input.values.failing === 'pods' ? '1s' : '1h' },
       failurePolicy: { rollback: sequence.rollsBack ? 'OnReleaseFailure' : 'Never' },
     };

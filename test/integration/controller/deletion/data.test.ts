@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { PRUNE, UPDATE_POLICY } from '../../../../api/annotations.ts';
 import { tarGzOf } from '../../../support/archive.ts';
+import { ANY_SCHEMA, crdOf } from '../../../support/crd.ts';
 import { defineKind } from '../../../support/customKinds.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import '../../../support/renderPrograms.ts';
@@ -191,6 +192,39 @@ test('A resource of an unknown kind makes its Release not ready, and nothing is 
   await releases.cluster.api.must('PATCH', widget, { metadata: { finalizers: null } });
   await releases.ready('Applied', 'db');
   expect(await waits('db')).toEqual({ Bucket: 'Grace' });
+});
+
+test('A resource that makes a password waits with a database, and access does not', LONG_ONLY, async () => {
+  const group = `own.${releases.namespace}.example.com`;
+  const [password = {}, database = {}] = [
+    { kind: 'Password', metadata: { name: 'a' } },
+    { kind: 'Database', metadata: { name: 'a', finalizers: ['example.com/operator'] } },
+  ].map((one) => ({ apiVersion: `${group}/v1`, ...one }));
+  const rbac = 'rbac.authorization.k8s.io';
+  const binding = {
+    ...{ apiVersion: `${rbac}/v1`, kind: 'RoleBinding', metadata: { name: 'contractor' } },
+    roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' },
+    subjects: [{ kind: 'User', name: 'contractor', apiGroup: rbac }],
+  };
+  await defineKind(releases.cluster, { group, kind: 'Password' });
+  const definition = crdOf({ group, kind: 'Database', schema: ANY_SCHEMA });
+  await install('app', [definition, password, database, binding], KEEPS_DATA);
+  const path = `/apis/${group}/v1/namespaces/${releases.namespace}`;
+  const { uid } = (await releases.cluster.api.must('GET', `${path}/passwords/a`)).metadata;
+  await releases.cluster.api.must('POST', `/api/v1/namespaces/${releases.namespace}/secrets`, {
+    metadata: {
+      name: 'made',
+      ownerReferences: [{ apiVersion: `${group}/v1`, kind: 'Password', name: 'a', uid }],
+    },
+  });
+
+  await releases.inline(sourceOf(filler('app')));
+
+  await releases.ready('PruneUndecided');
+  await expect
+    .poll(waits)
+    .toEqual({ Password: 'Decision', Database: 'Grace', CustomResourceDefinition: 'Object' });
+  await releases.cluster.api.must('PATCH', `${path}/databases/a`, { metadata: { finalizers: null } });
 });
 
 test('Without pruning, removed objects show in Pruned, are free to take, and outlast the Release', async () => {

@@ -1,6 +1,7 @@
 // A deleted Release leaves its data, which can be found, taken over or deleted.
 import { expect, test } from 'vitest';
 import { LEFT_BY_LABEL } from '../../../../api/annotations.ts';
+import { defineKind } from '../../../support/customKinds.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { claimOf, sourceOf } from '../../../support/wavedObjects.ts';
 import { ends } from '../../apply/fixture.ts';
@@ -86,6 +87,37 @@ test('`doctor` lists the claim of a Release that was deleted without its objects
   expect(await advised()).toEqual([]);
   await releases.deleteAndWait();
   expect(await advised()).toEqual([`kubectl delete persistentvolumeclaim/data -n ${releases.namespace}`]);
+});
+
+test('A left database gets no advice while its Secret is in use', LONG_ONLY, async () => {
+  const group = `${releases.namespace}.example.com`;
+  await defineKind(releases.cluster, { group, kind: 'Database' });
+  const path = `/apis/${group}/v1/namespaces/${releases.namespace}/databases/main`;
+  const metadata = { name: 'main', finalizers: ['example.com/operator'] };
+  const database = { apiVersion: `${group}/v1`, kind: 'Database' };
+  await install('db', [{ ...database, metadata }], {});
+  const { uid } = (await releases.cluster.api.must('GET', path)).metadata;
+  await releases.deleteAndWait('db');
+  expect(await advised()).toHaveLength(1);
+
+  const ownerReferences = [{ ...database, name: 'main', uid }];
+  const secrets = `/api/v1/namespaces/${releases.namespace}/secrets`;
+  await releases.cluster.api.must('POST', secrets, { metadata: { name: 'login', ownerReferences } });
+  await install('web', [DATA, workloadOf()], {});
+  expect(await advised()).toEqual([]);
+  await releases.cluster.api.must('PATCH', path, { metadata: { finalizers: null } });
+});
+
+test('`doctor` lists a left Namespace until a workload runs in it', LONG_ONLY, async () => {
+  const name = `${releases.namespace}-left`;
+  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
+  const doctor = async () => (await convoy(['doctor'])).stdout;
+  await install('app', [namespace, { ...DATA, metadata: { name: 'data', namespace: name } }], {});
+  await releases.deleteAndWait();
+  expect(await doctor()).toContain(`namespace/${name}`);
+
+  await install('next', [{ ...workloadOf(), metadata: { name: 'db', namespace: name } }], {});
+  expect(await doctor()).not.toContain(`namespace/${name}`);
 });
 
 test('`delete --with-data` reaches child Releases and the claims of templates, but nothing that is marked', async () => {

@@ -96,7 +96,6 @@ describe('An inline source', () => {
       'is "healthy": the default of the render is used; allowed is waitForApplied',
     ],
     ['sync-timeout', '-1s', 'is "-1s": the default 30s is used; allowed is a duration greater than 0'],
-    ['prune', 'no', 'is "no": it is ignored; allowed is disabled'],
   ])(
     'causes a warning with the default that is used if the value of %s is invalid',
     async (name, value, words) => {

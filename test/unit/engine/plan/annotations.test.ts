@@ -69,7 +69,6 @@ test.each([
   ['delete-order', 'first'],
   ['purge-order', 'x'],
   ['hook', 'presync'],
-  ['prune', 'true'],
   ['update-policy', 'Replace'],
   ['adoption-policy', 'yes'],
   ['health', 'ignored'],

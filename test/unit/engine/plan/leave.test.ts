@@ -89,9 +89,11 @@ test.each<['Flux' | 'ArgoCD', Partial<ObjectMeta>, boolean]>([
   ['Flux', { labels: { [FLUX_PRUNE]: 'Disabled' } }, true],
   ['Flux', { annotations: { 'kustomize.toolkit.fluxcd.io/reconcile': 'disabled' } }, true],
   ['Flux', { annotations: { [FLUX_PRUNE]: 'disabled', 'convoy.kumodo.io/prune': 'enabled' } }, false],
-  ['Flux', { annotations: { [ARGO_OPTIONS]: 'Prune=false' } }, false],
+  ['Flux', { annotations: { [ARGO_OPTIONS]: 'Prune=false' } }, true],
   ['ArgoCD', { annotations: { [ARGO_OPTIONS]: 'Validate=false, Delete=false' } }, true],
   ['ArgoCD', { annotations: { [ARGO_OPTIONS]: 'Validate=false' } }, false],
+  ['ArgoCD', { annotations: { 'kapp.k14s.io/delete-strategy': 'orphan' } }, true],
+  ['ArgoCD', { annotations: { 'convoy.kumodo.io/prune': 'false' } }, true],
 ])('With the compatibility %s, a live object with %j is kept: %s', (tool, metadata, isKept) => {
   const release = { ...RELEASE, spec: { ...RELEASE.spec, content: { compatibility: [tool] } } };
   const why = reasonToLeave(live({ ...metadata, managedFields: applied }), release, { uid: 'live' }, HOME);

@@ -274,7 +274,9 @@ test.each<[Name[], Case, string[]]>([
   [[], { is: ['deleted'], users: ['own', 'of nothing'] }, ['go', 'leave']],
   [[], { is: ['deleted'], users: ['of nothing'] }, ['go', 'go']],
   [[], { is: ['deleted', 'with data'] }, ['go', 'go']],
-  [[], { is: ['deleted', 'no claim'] }, ['go', 'go']],
+  [[], { is: ['deleted', 'with data'], leaving: { wait: { for: 'Claim', why: '' } } }, ['go', 'leave']],
+  [[], { is: ['deleted', 'no claim'], leaving: { generated: true } }, ['go', 'go']],
+  [[], { is: ['deleted', 'no claim'] }, ['go', 'leave']],
   [[], { is: ['deleted by its parent', 'no claim'] }, ['go', 'leave']],
   [[], { is: ['owned claim'], data: { workload: 'Claims' } }, ['Grace', 'Workload']],
   [[], { is: ['owned claim', 'deleted'], data: { workload: 'Claims' } }, ['leave', 'leave']],
@@ -289,7 +291,7 @@ test.each<[Name[], Case, string[]]>([
 test.each<[Data, Name[], Case, string[]]>([
   ['Resource', [], {}, ['Grace', 'go']],
   ['Unknown', [], {}, ['Decision', 'go']],
-  ['Unknown', [], { leaving: { goesBack: true } }, ['Grace', 'go']],
+  ['Unknown', [], { leaving: { goesBack: true } }, ['Decision', 'go']],
   ['Resource', ['definition'], {}, ['Grace', 'Object', 'Object']],
   ['Resource', ['definition'], { is: ['confirmed'] }, ['go', 'go', 'go']],
   ['Resource', [], { is: ['deleted'] }, ['leave', 'go']],
@@ -309,9 +311,20 @@ test.each<[Case, string]>([
   [{ users: ['foreign'], leaving: { goesBack: true } }, 'go'],
   [{ users: ['foreign'], is: ['confirmed by name'] }, 'go'],
   [{ users: ['of the resource'] }, 'go'],
-  [{ users: ['own'], data: { resource: 'Secret' } }, 'Claim'],
+  [{ users: ['own'], data: { resource: 'Secret' } }, 'Decision'],
+  [{ users: ['own'], data: { resource: 'Secret' }, is: ['confirmed'] }, 'Claim'],
+  [{ users: ['own'], data: { resource: 'Secret' }, is: ['deleted'] }, 'leave'],
 ])('With %j, a resource that owns a Secret gets %s', (given, expected) => {
   expect(wordsFor(['resource', 'workload'], given)[0]).toBe(expected);
+});
+
+test.each<[Case, string]>([
+  [{ is: ['confirmed'] }, 'go'],
+  [{ users: ['foreign'], is: ['confirmed'] }, 'Workload'],
+  [{ users: ['foreign'], ...OVER }, 'Workload'],
+  [{ users: ['foreign'], is: ['confirmed by name'] }, 'go'],
+])('With %j, a Namespace with a claim gets %s', (given, expected) => {
+  expect(wordsFor(['namespace'], { ...given, data: { namespace: 'Claims' } })).toEqual([expected]);
 });
 
 test('A Secret that is in use names the new resource that it may block', () => {

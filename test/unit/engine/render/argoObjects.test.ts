@@ -174,27 +174,6 @@ test.each(['db', undefined])('A Namespace moves ahead to the first wave that nee
   expect(orderProblems(objects)).toEqual([]);
 });
 
-test.each([
-  [{ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' }, [], 1],
-  [{ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' }, ['Flux'], 0],
-  [{ 'kapp.k14s.io/delete-strategy': 'orphan' }, ['Flux'], 1],
-  [{ 'kapp.k14s.io/exists': '', [PRUNE]: 'disabled' }, [], 0],
-] as const)(
-  'A claim with %j, which its tool would keep, has with %j %i warnings',
-  (annotations, compatibility, number) => {
-    const text = [
-      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'web' } },
-      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data', annotations } },
-    ].map((object) => JSON.stringify(object));
-    const { warnings } = render(
-      file(text.join('\n---\n')),
-      {},
-      { ...OPTIONS, compatibility: [...compatibility] },
-    );
-    expect(warnings.filter((warning) => warning.includes(`${PRUNE}: disabled`))).toHaveLength(number);
-  },
-);
-
 test('Empty annotations are no mark of another tool', () => {
   const text = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, annotations: null, labels: null}';
   expect(render(file(text), {}, OPTIONS).warnings).toEqual([]);

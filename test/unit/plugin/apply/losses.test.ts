@@ -37,11 +37,17 @@ test.each([
     ['objects'],
   ],
   ['a rename that adds a namespace', ['Deployment/a'], ['Deployment/b', 'ConfigMap/b/monitoring'], []],
-  ['a move of some objects', ['Deployment/a', 'Service/a'], ['Deployment/a/staging', 'Service/a'], []],
+  [
+    'a move of all workloads',
+    ['Deployment/a', 'Service/a'],
+    ['Deployment/a/staging', 'Service/a'],
+    ['objects'],
+  ],
+  ['a move of one workload', ['Deployment/a', 'Deployment/b'], ['Deployment/a/staging', 'Deployment/b'], []],
   ['one file of the folder', ['Deployment/a'], ['ConfigMap/a'], ['objects']],
-  ['the removal of the workload', ['Deployment/a', 'ConfigMap/a'], ['ConfigMap/a'], []],
+  ['the removal of the workload', ['Deployment/a', 'ConfigMap/a'], ['ConfigMap/a'], ['objects']],
   ['only Releases', ['ConfigMap/a'], ['Release/a'], ['objects']],
-  ['the removal of a claim', ['Deployment/a', 'PersistentVolumeClaim/a'], ['Deployment/a'], ['storage']],
+  ['the removal of a claim', ['Deployment/a', 'PersistentVolumeClaim/a'], ['Deployment/a'], []],
 ])('What is lost by %s', async (_, before, after, kinds) => {
   const inventory = before.map((text) => ({ ...keyOf(objectOf(text)), uid: text }));
   const changes = inventory
@@ -91,10 +97,6 @@ test('The last version of a tool has set the keys of its manifest, and not those
 });
 
 test.each([
-  ['storage', 'a terminal', [], 'asks'],
-  ['storage', 'a terminal', ['--yes'], 'goes on'],
-  ['storage', 'a terminal', ['--dry-run'], 'goes on'],
-  ['storage', 'CI', [], 'goes on'],
   ['objects', 'a terminal', [], 'asks'],
   ['objects', 'CI', ['--yes'], 'refuses'],
   ['objects', 'a pipe', ['--dry-run'], 'refuses'],

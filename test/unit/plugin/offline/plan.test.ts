@@ -131,10 +131,9 @@ describe('an offline plan', () => {
   });
 
   it('warns about invalid annotations', async () => {
-    const report = await plan(object('v1', 'ConfigMap', 'a', { 'sync-wave': 'high', prune: 'yes' }));
+    const report = await plan(object('v1', 'ConfigMap', 'a', { 'sync-wave': 'high' }));
     expect(report.warnings).toEqual([
       'ConfigMap a in default: convoy.kumodo.io/sync-wave is "high": the default 0 is used; allowed is an integer from -32768 to 32767',
-      'ConfigMap a in default: convoy.kumodo.io/prune is "yes": it is ignored; allowed is disabled',
     ]);
   });
 
