@@ -135,8 +135,7 @@ function asChange(
     };
   }
   if (action === 'unchanged') return { action };
-  if (action === 'recreate')
-    return { action: 'change', remark: 'it is deleted and created again', mayGo: key.kind !== 'StatefulSet' };
+  if (action === 'recreate') return { action: 'change', remark: 'it is deleted and created again' };
   const right = missingRight(error?.cause);
   return { action: 'change', remark: right && `not tested, since you may not ${rightText(right)}` };
 }

@@ -299,9 +299,7 @@ export class Poll {
       return await this.#reader.wantedObjectsOf(from);
     };
     const wants = await read().catch(this.#reader.unlessNoAnswer);
-    // What a suspended set has not read may be from any earlier commit.
-    const isNew = this.families.find(from) === undefined && !(isUntested && set.spec.suspend === true);
-    if (wants === undefined) return [{ kind: 'no answer', from, why: NOT_RENDERED, isNew }];
+    if (wants === undefined) return [{ kind: 'no answer', from, why: NOT_RENDERED }];
     const coming = isUntested ? this.#comingIn(wants, false) : [];
     const rendered: Reply = { kind: 'rendered', from, wants };
     return coming.length === 0

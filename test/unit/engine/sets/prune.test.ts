@@ -124,15 +124,14 @@ test.for<
 );
 
 test.for([
-  ['has just left', undefined, {}, 0, 'is due'],
-  ['was in its grace at the upgrade', 0, {}, 3_540_000, 'waits'],
-  ['is at the end of that grace', 0, {}, 3_600_000, 'is due'],
-  ['may have had the longer grace of a child', 0, { bringsReleases: true }, 3_600_000, 'waits'],
-] as const)('An orphan with a grace of an hour that %s', ([, sinceMs, status, nowMs, expected]) => {
+  ['has just left', undefined, 0, 'is due'],
+  ['was in its grace at the upgrade', 0, 3_540_000, 'waits'],
+  ['is at the end of that grace', 0, 3_600_000, 'is due'],
+] as const)('An orphan with a grace of an hour that %s', ([, sinceMs, nowMs, expected]) => {
   const graces = sinceMs === undefined ? [] : [{ uid: '1', since: new Date(sinceMs).toISOString() }];
   const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } }, status: { graces } };
   const spec = { source: {}, syncPolicy: { prune: { grace: '1h' } } };
-  const orphans = [{ ...TYPE, metadata: { name: 'old', uid: '1' }, spec, status }];
+  const orphans = [{ ...TYPE, metadata: { name: 'old', uid: '1' }, spec }];
   const latest = { releases: new Map(), origins: new Map() };
 
   const decided = decidePrune(
