@@ -158,6 +158,8 @@ async function play(
   const { writes } = cutter;
   const end = await endOf(release);
   await releases.deleteAndWait();
+  // Without pruning, what a rollback has removed outlasts the Release.
+  await cluster.kubectl('delete', 'configmap', 'only-2', '--ignore-not-found', '-n', releases.namespace);
   await controller.stop();
   return { writes, end };
 }

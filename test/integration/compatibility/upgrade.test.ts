@@ -221,7 +221,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
         const waiting = async (name: string) =>
           (await releases.sync('upgraded', name)).status?.unpruned?.objects.map(({ object }) => object);
         expect([await waiting('parent'), await waiting('beside')]).toEqual([
-          [`Secret of-child in ${namespace}`, `core.convoy.kumodo.io/Release child in ${namespace}`],
+          [`core.convoy.kumodo.io/Release child in ${namespace}`, `Secret of-child in ${namespace}`],
           [`PersistentVolumeClaim beside in ${namespace}`, `Secret key in ${namespace}`],
         ]);
         await cluster.api.waitForNamed(`${own}/namespaces/${namespace}/releasesets`, 'stores', (set) =>
@@ -288,9 +288,9 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
           .filter((name) => !name.startsWith('configmap/source'));
       // The Secrets of a set are left to the garbage collector. Claims stay, and so do the passwords beside them.
       const passwords = [
-        ...(format >= 7 ? ['secret/key'] : []),
+        ...(format >= 7 ? ['secret/key', 'secret/of-child'] : []),
         ...(format >= 6 ? ['secret/login', 'secret/stored'] : []),
-      ];
+      ].sort();
       await expect.poll(left).toEqual(['configmap/kube-root-ca.crt', ...passwords]);
     });
   },

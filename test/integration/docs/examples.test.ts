@@ -95,7 +95,7 @@ test('Staging before production', async ({ task }) => {
 test('Protected data', async ({ task }) => {
   await apply(task.name);
   await releases.ready('Applied', 'shop');
-  await releases.cluster.kubectl('delete', 'release', 'shop', '--wait=false', '-n', releases.namespace);
+  await releases.patch({ spec: { source: { inline: configMapYaml('other') } } }, 'shop');
   await releases.untilPruneWaits('uploads', 'shop');
   expect(await convoy(['release', 'prune', 'shop', '-n', releases.namespace])).toMatchObject({ code: 0 });
   expect(await releases.find('persistentvolumeclaims')).toMatchObject({

@@ -70,5 +70,6 @@ test('Objects that were applied before a reconcile was superseded are in the inv
   await releases.inline(configMapYaml('kept'));
   await releases.ready('Applied');
   const entries = (await releases.inventory()).flatMap(({ spec }) => (spec as ReleaseInventorySpec).entries);
-  expect(entries.map(({ name, uid }) => [name, uid])).toEqual([['kept', kept.metadata.uid]]);
+  const staying = entries.filter(({ leaving }) => leaving === undefined);
+  expect(staying.map(({ name, uid }) => [name, uid])).toEqual([['kept', kept.metadata.uid]]);
 });

@@ -177,7 +177,11 @@ test('A resource of an unknown kind makes its Release not ready, and nothing is 
   const resources = kinds.map((kind) => ({ apiVersion: `${group}/v1`, kind, metadata }));
   const withChild = (...objects: object[]) => sourceOf(childOf('db', [filler('db'), ...objects], KEEPS_DATA));
   const failurePolicy = { rollback: 'OnReleaseFailure' } as const;
-  await releases.create({ source: { inline: withChild(...resources) }, healthAssessment: {}, failurePolicy });
+  await releases.create({
+    source: { inline: withChild(...resources) },
+    healthAssessment: { deadline: '10m' },
+    failurePolicy,
+  });
   await releases.ready('Applied');
 
   await releases.inline(withChild());

@@ -25,12 +25,13 @@ async function withoutOld(): Promise<void> {
 }
 
 describe('An object that is removed from the source', () => {
-  test('is kept and no longer managed by default', async () => {
+  test('is kept, and shows in Pruned by default', async () => {
     await releases.create({ source: { inline: documents(KEEP, OLD) } });
     await releases.ready('Applied');
     expect(await releases.listed()).toEqual(['keep', 'old']);
     const old = await releases.find('configmaps/old');
-    await withoutOld();
+    await releases.inline(KEEP);
+    await releases.untilPruneWaits('ConfigMap old');
     expect(await releases.find('configmaps/old')).toEqual(old);
   });
 

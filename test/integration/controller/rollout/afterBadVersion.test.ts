@@ -77,7 +77,7 @@ test('A revert leaves a claim that only a bad version has adopted, but not one t
   });
   await releases.cluster.api.must('POST', claims, ofHelm('of-good'));
   const { metadata } = await releases.cluster.api.must('POST', claims, ofHelm('of-bad'));
-  const spec = { healthAssessment: {}, syncPolicy: { prune: { orphaned: true } } };
+  const spec = { healthAssessment: {}, syncPolicy: { prune: { orphaned: true, grace: '0s' } } };
   await releases.create({ source: { inline: sourceOf(web()) }, ...spec });
   await releases.ready('Applied');
   await expect.poll(() => timestamp(new Date())).not.toBe(metadata.creationTimestamp);

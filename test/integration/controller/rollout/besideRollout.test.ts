@@ -16,7 +16,7 @@ const rollingBack = (deadline: string) =>
     syncPolicy: { prune: { orphaned: true } },
   }) as const;
 
-test('A rollback deletes what the failed version has created, but not what it has adopted, and no claim is lost', async () => {
+test('A rollback leaves a claim that the failed version has adopted, and one that it has created waits', async () => {
   const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
   const byHand = await releases.cluster.api.must('POST', claims, claimOf('by-hand'));
   await releases.create({ source: { inline: sourceOf(web(), claimOf('dropped')) }, ...rollingBack('10m') });
@@ -30,7 +30,7 @@ test('A rollback deletes what the failed version has created, but not what it ha
   await releases.ready('RolledBack');
 
   await releases.event('Warning', 'LeftBehind', 'by-hand');
-  await releases.untilGone('persistentvolumeclaims', 'new');
+  await releases.untilPruneWaits('PersistentVolumeClaim new');
   expect((await releases.findAt(`${claims}/by-hand`))?.metadata.uid).toBe(byHand.metadata.uid);
   expect((await releases.findAt(`${claims}/dropped`))?.metadata.uid).toBe(uid);
 });
@@ -165,7 +165,7 @@ test(
   },
 );
 
-test('A volume is not pruned while the new pods are not healthy', async () => {
+test('A removed volume waits, during the rollout and after it', async () => {
   const name = `${releases.namespace}-data`;
   // Without a class of its own, the claim of another test could bind it, and a volume in use is kept.
   const spec = {
@@ -184,9 +184,7 @@ test('A volume is not pruned while the new pods are not healthy', async () => {
 
   await releases.healPod();
   await releases.until(({ status }) => status?.rollout?.state === 'Succeeded');
-  // The prune waits for the probation, which ends at the deadline.
-  await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
-  await expect.poll(found).toBeUndefined();
+  await releases.untilPruneWaits(`PersistentVolume ${name}`);
 });
 
 const database = (app: string, more: object = {}) => {

@@ -76,6 +76,7 @@ spec:
 `;
   await releases.create({
     source: { inline: documents(claim, pod) },
+    syncPolicy: { prune: { grace: '0s' } },
     content: { compatibility: ['ArgoCD'] },
   });
   await releases.ready('Applied');

@@ -92,12 +92,11 @@ describe('A source without objects and with the annotation allow-empty', () => {
     await expectGone();
   });
 
-  test('keeps the objects without prune, and removes them from the inventory', async () => {
+  test('keeps the objects without prune, and names them', async () => {
     await createApplied({ syncPolicy: {} });
     await releases.patch({ ...allow('true'), spec: { source: { inline: '---\n' } } });
-    await releases.until(({ status }) => status?.inventory?.entries === 0);
+    await releases.untilPruneWaits('ConfigMap one');
     for (const name of ['one', 'two']) expect(await releases.find(`configmaps/${name}`)).toBeDefined();
-    expect(await releases.listed()).toEqual([]);
   });
 
   test('can be the first one, get objects later, and be deleted with its Release', async () => {

@@ -93,7 +93,7 @@ describe('A Release applies', () => {
     await releases.createConfigMap('second', { data: { 'a.yaml': YAML('b') } }, { app: 'shop' });
     await releases.createConfigMap('first', { data: { 'a.yaml': YAML('a') } }, { app: 'shop' });
     await releases.createConfigMap('foreign', { data: { 'a.yaml': YAML('x') } }, { app: 'else' });
-    await releases.create({ source: { configMap: SELECTOR } });
+    await releases.create({ source: { configMap: SELECTOR }, syncPolicy: { prune: { orphaned: true } } });
     await releases.ready('Applied');
     expect(await applied()).toEqual(['a', 'b']);
     await releases.patch({ spec: { content: { path: 'second' } } });
