@@ -52,7 +52,7 @@ async function installed(more: Record<string, string>, fleet?: object) {
         source: { git },
         content: { path: '<< app.path >>', type: 'auto' },
         healthAssessment: {},
-        syncPolicy: { prune: { orphaned: true } },
+        syncPolicy: { prune: { orphaned: true, grace: '0s' } },
       },
     },
     fleet: fleet && { ...fleet, ownAccounts: ['a'] },
