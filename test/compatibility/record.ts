@@ -81,7 +81,7 @@ async function play(cluster: ControlPlane): Promise<void> {
   if (format >= 4) await Promise.all([playChartStates(releases), playSet(api, releases)]);
   if (format >= 5) await Promise.all([playWaiting(releases), playSetWithFleet(api, releases)]);
   if (format >= 6) await Promise.all([playGrace(releases), playRunningHook(releases)]);
-  if (format >= 7) await playRemoved(api, releases);
+  if (format >= 6) await playRemoved(api, releases, format);
   await createFleet(api, releases);
   const rollout = (
     version: string,

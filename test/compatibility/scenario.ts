@@ -240,7 +240,7 @@ export async function playGrace(stage: Stage): Promise<void> {
  * What keeps running in a grace: a Release that its parent has removed, with a Secret that it needs, and one that its set has removed.
  * The parent has no grace of its own. A Secret from the source waits beside a claim.
  */
-export async function playRemoved(api: ApiAccess, stage: Stage): Promise<void> {
+export async function playRemoved(api: ApiAccess, stage: Stage, format: number): Promise<void> {
   const graced = { prune: { orphaned: true, grace: A_YEAR } };
   const secret = (name: string) => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name } });
   const database = (name: string) => sourceOf(deploymentIn({ wave: 0 }, name), claimOf(name));
@@ -259,7 +259,8 @@ export async function playRemoved(api: ApiAccess, stage: Stage): Promise<void> {
   };
   await change('parent', sourceOf(secret('of-child'), child), { prune: { orphaned: true } }, 2);
   const reader = database('beside').replace('"image":', '"envFrom":[{"secretRef":{"name":"key"}}],"image":');
-  await change('beside', `${reader}---\n${sourceOf(secret('key'))}`, graced, 2);
+  // Format 6 has deleted such a Secret at once.
+  await change('beside', `${reader}---\n${sourceOf(secret('key'))}`, graced, format === 6 ? 1 : 2);
 
   const sets = `/apis/${API_VERSION}/namespaces/${stage.namespace}/releasesets`;
   const generators = (...names: string[]) => [

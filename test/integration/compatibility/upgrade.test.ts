@@ -216,13 +216,16 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
         expect(status?.hooks).toMatchObject([{ uid, state: 'Succeeded' }]);
       });
 
-    if (format >= 7)
+    if (format >= 6)
       test('removed Releases and Secrets wait as before, and leave their data when a user ends that', async () => {
         const waiting = async (name: string) =>
           (await releases.sync('upgraded', name)).status?.unpruned?.objects.map(({ object }) => object);
         expect([await waiting('parent'), await waiting('beside')]).toEqual([
           [`core.convoy.kumodo.io/Release child in ${namespace}`, `Secret of-child in ${namespace}`],
-          [`PersistentVolumeClaim beside in ${namespace}`, `Secret key in ${namespace}`],
+          [
+            `PersistentVolumeClaim beside in ${namespace}`,
+            ...(format >= 7 ? [`Secret key in ${namespace}`] : []),
+          ],
         ]);
         await cluster.api.waitForNamed(`${own}/namespaces/${namespace}/releasesets`, 'stores', (set) =>
           JSON.stringify(set).includes('former has been in its grace since before the upgrade'),
@@ -288,8 +291,8 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
           .filter((name) => !name.startsWith('configmap/source'));
       // The Secrets of a set are left to the garbage collector. Claims stay, and so do the passwords beside them.
       const passwords = [
-        ...(format >= 7 ? ['secret/key', 'secret/of-child'] : []),
-        ...(format >= 6 ? ['secret/login', 'secret/stored'] : []),
+        ...(format >= 7 ? ['secret/key'] : []),
+        ...(format >= 6 ? ['secret/login', 'secret/of-child', 'secret/stored'] : []),
       ].sort();
       await expect.poll(left).toEqual(['configmap/kube-root-ca.crt', ...passwords]);
     });
