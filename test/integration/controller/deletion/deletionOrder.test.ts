@@ -112,7 +112,7 @@ test(
   async () => {
     await releases.create({
       source: { inline: documents(OBJECTS, configMapYaml('keep')) },
-      syncPolicy: { prune: { orphaned: true } },
+      syncPolicy: { prune: { orphaned: true, grace: '0s' } },
     });
     await releases.ready('Applied');
     await releases.inline(configMapYaml('keep'));

@@ -77,7 +77,7 @@ test.for([
   [
     'a sibling that is deleted later',
     [
-      childOf('store', [LOGIN, DATA], { waveStrategy: { wave: 1 } }),
+      childOf('store', [LOGIN, DATA], { ...prunes(), waveStrategy: { wave: 1 } }),
       childOf('user', [workloadOf()], { waveStrategy: { wave: 0 } }),
     ],
   ],
@@ -239,9 +239,8 @@ test(
 
     await change('app', [DATA, workloadOf()]);
     await expect.poll(waits).toEqual({ Password: 'Workload' });
-    await change('app', []);
-    await releases.sync();
-    await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Grace' });
+    await releases.inline(sourceOf(filler('app')));
+    await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Decision' });
 
     expect(await command('prune', 'app')).toMatchObject({ code: 0 });
     expect(await releases.listed()).toEqual(['app']);

@@ -112,7 +112,8 @@ test('`doctor` lists a left Namespace until a workload runs in it', LONG_ONLY, a
   const name = `${releases.namespace}-left`;
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
   const doctor = async () => (await convoy(['doctor'])).stdout;
-  await install('app', [namespace, { ...DATA, metadata: { name: 'data', namespace: name } }], {});
+  await install('app', [namespace], {});
+  await releases.cluster.api.must('POST', `/api/v1/namespaces/${name}/persistentvolumeclaims`, DATA);
   await releases.deleteAndWait();
   expect(await doctor()).toContain(`namespace/${name}`);
 
