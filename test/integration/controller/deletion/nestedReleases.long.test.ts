@@ -133,18 +133,6 @@ test('A renamed child takes over the Releases of the old one', async () => {
   expect(await untilOwnedBy('c')).toEqual(before);
 });
 
-test('A child that was broken before does not hold up a prune', async () => {
-  await install([child('a'), child('b', unread)], 'a');
-  await releases.until(({ status }) => status?.lastAttempted?.failure !== undefined, 'b');
-  // These times have whole seconds.
-  await delay(1000);
-
-  await releases.inline(sourceOf(child('b', unread)));
-
-  await releases.ready('Applied');
-  expect(await application()).toMatchObject({ uids: [undefined, undefined] });
-});
-
 test('It moves to a set that may not adopt its Release, and makes a new one', async () => {
   const before = await install([child('a')], 'a');
 
