@@ -148,11 +148,10 @@ test('rollback skips the versions whose postSync hook has failed', async () => {
   expect(await releases.dataOf('web')).toEqual({ number: '1' });
 });
 
-test('apply warns of annotations that it ignores, and its flags are the remedy', async () => {
+test('apply keeps what Flux would keep, and names the flag for an empty source', async () => {
   const metadata = { name: 'web', annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' } };
   const text = sourceOf({ apiVersion: 'v1', kind: 'ConfigMap', metadata });
-  expect(await ends(0, apply(text))).toContain('compatibility: [Flux]');
-  expect(await ends(0, apply(text, '--compatibility', 'Flux'))).not.toContain('Warning');
+  expect(await ends(0, apply(text))).not.toContain('Warning');
   expect(await ends(1, apply('# nothing'))).toContain('--allow-empty');
   await ends(0, apply('# nothing', '--allow-empty'));
   expect(await releases.find('configmaps/web')).toBeDefined();
