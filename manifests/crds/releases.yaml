@@ -3471,7 +3471,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 bringsReleases:
                   type: boolean
-                  description: If true, its render has Releases or sets that are not applied yet.
+                  description: Only formats 4 to 7 have written it.
                 removedReleases:
                   type: array
                   items:
