@@ -281,7 +281,7 @@ test('An object that a value switches off is named if it is not pruned', LONG_ON
   await create([ROUND.replace('name: web', 'name: "web-{{ .Values.round }}"')]);
   await releases.ready('Applied');
   await setRound(releases, 2);
-  await releases.event('Warning', 'LeftBehind', 'ConfigMap web-1');
+  await releases.untilPruneWaits('ConfigMap web-1');
   expect(await releases.dataOf('web-1')).toEqual({ round: '1' });
 });
 
