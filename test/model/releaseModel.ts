@@ -71,6 +71,9 @@ export class ReleaseModel {
   /** Namespaces that existed before the Release applied them. They are kept. */
   readonly #former = new Set<string>();
 
+  /** Removed objects that wait because pruning is off. A deletion leaves them. */
+  #unpruned: ModelObject[] = [];
+
   constructor(prune: boolean) {
     this.#prune = prune;
   }
@@ -92,12 +95,18 @@ export class ReleaseModel {
     const redundant = [...this.inventory.values()].filter(({ id }) => !rendered.has(id));
     const applied = { reason: 'Applied', changed, render, purged } as const;
     if (this.#prune) return { ...applied, deletions: this.#remove(redundant) };
-    for (const { id } of redundant) this.inventory.delete(id);
+    for (const entry of redundant) {
+      const isInUse = entry.kind === 'Namespace' && isUsed(entry, render);
+      if (isInUse || entry.kept || entry.isPurged || this.#former.has(entry.id))
+        this.inventory.delete(entry.id);
+    }
+    this.#unpruned = redundant.filter(({ id }) => this.inventory.has(id));
     return { ...applied, deletions: [] };
   }
 
   /** The Release is deleted. */
   delete(): Expected {
+    for (const { id } of this.#unpruned) this.inventory.delete(id);
     const deletions = this.#remove([...this.inventory.values()]);
     return { reason: undefined, ...NOTHING, deletions };
   }
@@ -105,7 +114,7 @@ export class ReleaseModel {
   #remove(entries: ModelObject[]): ModelObject[][] {
     const staying = [...this.inventory.values()].filter((entry) => !entries.includes(entry));
     const going = entries.filter((entry) => !(entry.kind === 'Namespace' && isUsed(entry, staying)));
-    const left: ModelObject[] = [];
+    const left = [...this.#unpruned];
     const deletions: ModelObject[][] = [];
     for (const group of deletionGroups(going)) {
       const leaving = group.filter((entry) => this.#isLeft(entry, left));

@@ -231,6 +231,15 @@ test('A resource that makes a password waits with a database, and access does no
   await releases.cluster.api.must('PATCH', `${path}/databases/a`, { metadata: { finalizers: null } });
 });
 
+test('Without pruning, a removed Namespace that is still in use outlasts the Release', async () => {
+  const name = `${releases.namespace}-used`;
+  const inside = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'inside', namespace: name } };
+  await install('app', [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, inside], {});
+  await change('app', [inside]);
+  await releases.deleteAndWait();
+  expect((await releases.findAt(`/api/v1/namespaces/${name}`))?.['status']).toEqual({ phase: 'Active' });
+});
+
 test('Without pruning, removed objects show in Pruned, are free to take, and outlast the Release', async () => {
   await install('app', [filler('moved'), filler('named'), filler('stays'), claimOf('data')], {});
   await change('app', []);

@@ -156,17 +156,13 @@ describe('A deadline that expires', () => {
     },
   );
 
-  test(
-    'rolls back without prune, and removes the objects of the failed render from the inventory',
-    LONG_ONLY,
-    async () => {
-      await healthy(specOf('OnReleaseFailure'));
-      await releases.inline(version(2, { fail: 'crash' }));
-      await releases.ready('RolledBack');
-      expect(await releases.find('configmaps/only-2')).toBeDefined();
-      expect(await releases.listed()).not.toContain('only-2');
-    },
-  );
+  test('rolls back without prune, and names the objects of the failed render', LONG_ONLY, async () => {
+    await healthy(specOf('OnReleaseFailure'));
+    await releases.inline(version(2, { fail: 'crash' }));
+    await releases.ready('RolledBack');
+    expect(await releases.find('configmaps/only-2')).toBeDefined();
+    await releases.untilPruneWaits('ConfigMap only-2');
+  });
 });
 
 describe('A failed wave', () => {
