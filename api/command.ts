@@ -1,6 +1,7 @@
 import { COMMAND } from './annotations.ts';
 import { jsonIn } from './json.ts';
 import type { ObjectMeta } from './object.ts';
+import type { Release } from './release.ts';
 
 /** What `apply` and `rollback` note on a Release whose spec they change. */
 export interface CommandMark {
@@ -15,6 +16,8 @@ export interface CommandMark {
   deadline?: string | undefined;
   /** The same for `helm.hookTimeout`. It is empty if the Release had none. */
   hookTimeout?: string | undefined;
+  /** Set by `--health=false`, until a flag or a file switches health on again. */
+  health?: false | undefined;
 }
 
 export const MAX_COMMAND_TEXT = 256;
@@ -31,5 +34,11 @@ export function commandOf(release: { metadata: ObjectMeta } | undefined): Comman
   const [by, input, deadline, hookTimeout] = [mark.by, mark.input, mark.deadline, mark.hookTimeout].map(
     (text) => (typeof text === 'string' ? text.slice(0, MAX_COMMAND_TEXT) : undefined),
   );
-  return { began: Number(began), generation, by, input, deadline, hookTimeout };
+  const off = mark.health === false && { health: false as const };
+  return { began: Number(began), generation, by, input, deadline, hookTimeout, ...off };
+}
+
+/** Whether `apply --health=false` holds for the Release: no command, hook or prune of it waits for health. */
+export function isHealthOff(release: Pick<Release, 'metadata' | 'spec'> | undefined): boolean {
+  return release?.spec.healthAssessment === undefined && commandOf(release)?.health === false;
 }

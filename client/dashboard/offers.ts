@@ -1,7 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
-import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollout/versions.ts';
+import { goodVersionBefore, lastPassed, type Version, versionsOf } from '../../engine/rollout/versions.ts';
 import { afterResume, afterSync, afterUnpin } from '../../engine/summary/afterChange.ts';
 import { isPinHeldUp } from '../state/heldPin.ts';
 import type { Offer } from './protocol.ts';
@@ -113,8 +113,8 @@ function forcedPin(release: Release): Draft[] {
 
 /** The version to go back to: the last healthy one, or if that is the current one, the last good one before it. */
 export function versionBefore(release: Release): Pick<Version, 'number' | 'renderRef'> | undefined {
-  const { history = [], lastHealthy, lastAttempted } = release.status ?? {};
-  const healthy = history.find(({ renderRef }) => renderRef === lastHealthy?.renderRef);
+  const { history = [], lastAttempted } = release.status ?? {};
+  const healthy = history.find(({ renderRef }) => renderRef === lastPassed(release)?.renderRef);
   if (healthy !== undefined && healthy.renderRef !== lastAttempted?.renderRef) return healthy;
   const versions = versionsOf(release);
   // A render that was applied again is older than those that it has replaced.

@@ -25,7 +25,7 @@ import { releaseRow, rollbackCauses, shortRevision } from './rows.ts';
 import type { Watched } from './watched.ts';
 import { withFlags } from './userAction.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
-import { versionsOf } from '../../engine/rollout/versions.ts';
+import { lastPassed, versionsOf } from '../../engine/rollout/versions.ts';
 import { versionName } from '../text/versions.ts';
 import { readWaveObjects } from './waveObjects.ts';
 import { hidingFor } from '../pods/hiding.ts';
@@ -171,8 +171,8 @@ function signatureIn(text: string | undefined): { signature?: string } {
 /** If a render was applied several times, its newest entry counts. */
 function historyOf(release: Release): HistoryLine[] {
   const versions = versionsOf(release);
-  const { lastHealthy } = release.status ?? {};
-  const healthy = versions.find(({ renderRef }) => renderRef === lastHealthy?.renderRef);
+  const passed = lastPassed(release);
+  const healthy = versions.find(({ renderRef }) => renderRef === passed?.renderRef);
   return versions.map((version, index) => ({
     ...version,
     ...signatureIn(signatureText(version)),

@@ -59,7 +59,7 @@ export function waveStates(release: Release, entries: readonly InventoryEntry[],
   if (waves.length === 0) return withoutObjects(release);
   const context: GateContext = {
     renderRef,
-    isAssessed: release.spec.healthAssessment !== undefined,
+    hasGates: release.spec.healthAssessment !== undefined,
     statuses: new Map(waveProgress(release.status ?? {}).map((wave) => [wave.number, wave])),
     stoppedBy: stopOf(release),
     isRolledBack: isRolledBack(release),
@@ -82,7 +82,6 @@ function asHealthy(entry: InventoryEntry): InventoryEntry {
 
 /** The states from the status alone, if the inventory is not written yet or the user may not read it. */
 function withoutObjects(release: Release): WaveState[] {
-  const isAssessed = release.spec.healthAssessment !== undefined;
   return waveProgress(release.status ?? {}).map(
     ({ number, resources, applied, healthy, startedAt, completedAt }, index, all) => ({
       ...{ number, objects: resources, applied, startedAt, completedAt },
@@ -93,7 +92,7 @@ function withoutObjects(release: Release): WaveState[] {
       progress:
         completedAt === undefined
           ? { phase: 'due', reason: stopOf(release) }
-          : { phase: isAssessed && healthy !== true ? 'applied' : 'done' },
+          : { phase: healthy !== true ? 'applied' : 'done' },
     }),
   );
 }
@@ -130,7 +129,7 @@ interface Wave {
 
 interface GateContext {
   renderRef: string | undefined;
-  isAssessed: boolean;
+  hasGates: boolean;
   statuses: ReadonlyMap<number, WaveProgress>;
   stoppedBy: string | undefined;
   /** A rollback applies all objects in one step, without gates. */
@@ -147,16 +146,14 @@ function waveState(wave: Wave, previous: Wave | undefined, context: GateContext)
   const { number, entries } = wave;
   const objects = entries.map((entry) => observedOf(entry, context.renderRef));
   const status = context.statuses.get(number);
-  const health = context.isAssessed ? waveHealth(objects) : undefined;
-  const hasGate = context.isAssessed && !context.isRolledBack && previous !== undefined;
+  const health = waveHealth(objects);
+  const hasGate = context.hasGates && !context.isRolledBack && previous !== undefined;
   const gate = hasGate ? gateOf(entries.map(gatePart)) : undefined;
   return {
     number,
     objects: entries.length,
     applied: status?.applied ?? objects.filter((object) => object.health !== undefined).length,
-    healthy: context.isAssessed
-      ? objects.filter((object) => object.health?.state === 'Healthy').length
-      : undefined,
+    healthy: objects.filter((object) => object.health?.state === 'Healthy').length,
     health,
     startedAt: status?.startedAt,
     completedAt: status?.completedAt,
@@ -181,7 +178,7 @@ function progressOf(
   context: GateContext,
 ): WavePhase {
   const { renderRef, statuses, stoppedBy, now } = context;
-  const progress: WavePhase = { phase: context.isAssessed && wave.health !== true ? 'applied' : 'done' };
+  const progress: WavePhase = { phase: wave.health !== true ? 'applied' : 'done' };
   if (context.isRolledBack) return progress;
   const before = previous === undefined ? undefined : statuses.get(previous.number);
   if (previous !== undefined && before === undefined) return { phase: 'behind' };

@@ -17,11 +17,8 @@ export class ReleaseMetrics {
   #releases: () => readonly Release[] = () => [];
 
   constructor(meter: Instruments) {
-    meter.computed(
-      'convoy_objects',
-      'Objects of Releases with spec.healthAssessment by health',
-      ['health'],
-      () => healthRows(this.#releases()),
+    meter.computed('convoy_objects', 'Objects of Releases by health', ['health'], () =>
+      healthRows(this.#releases()),
     );
     meter.computed('convoy_held_waves', 'Waves that wait for the health of the previous wave', [], () => [
       [{}, this.#releases().filter(isHeld).length],

@@ -67,7 +67,8 @@ async function isGone(services: Services, release: Release, hook: HookStatus, wh
           if (still === undefined) return undefined;
           throw error;
         });
-  if (deletionTimestamp === undefined && hook.state === 'Running') tellEnded(services, release, hook, why);
+  if (deletionTimestamp === undefined && (hook.state === 'Running' || hook.runsOn === true))
+    tellEnded(services, release, hook, why);
   if (after !== undefined && hasEnded(after)) tellHeld(services, release, hook, heldBy(after));
   if (!mayRun || hasEnded(after)) {
     services.hookJobs.unfollow(uid);
@@ -142,7 +143,11 @@ export async function lookAtHook(status: HookStatus, context: HookContext): Prom
   const resource = outcome.state === 'Running' ? await runnerOf(services, status) : undefined;
   if (uid !== undefined && resource !== undefined)
     services.hookJobs.follow({ release: storeKey(release), resource, ...hookKey(status), uid });
-  return withOutcome(known, outcome, context);
+  const seen = withOutcome(known, outcome, context);
+  // A hook that may fail has a deadline of its own, and one of a chart may ask to be deleted.
+  const runsOn =
+    outcome.isOverdue === true && status.phase === 'preSync' && context.hook?.isRequired !== false;
+  return runsOn && !isSpent(seen) ? { ...seen, runsOn } : seen;
 }
 
 const EXISTS: HookOutcome = { state: 'Succeeded', message: '' };
@@ -208,7 +213,7 @@ async function findJob(status: HookStatus, { run }: HookContext): Promise<HookOb
 }
 
 /** The type of a hook that is running; undefined if it is no longer served. */
-async function runnerOf({ target }: Services, status: HookStatus): Promise<ApiResource | undefined> {
+export async function runnerOf({ target }: Services, status: HookStatus): Promise<ApiResource | undefined> {
   const { group, kind } = hookKey(status);
   if (!runsToEnd({ group, kind })) return await target.discovery.resourceFor(group, kind);
   return kind === 'Pod' ? PODS : JOBS;

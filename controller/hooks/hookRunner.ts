@@ -10,7 +10,6 @@ import {
   pass,
   withHook,
   skipPending,
-  UNTIL_HEALTHY,
   type HookRecord,
   type NextHook,
 } from '../../engine/hooks/sync.ts';
@@ -22,9 +21,12 @@ import { Halt } from '../base/halt.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { deleteChartObject } from './chartObject.ts';
 import { lookAtHook } from './hookJob.ts';
+import { lookAtOverdue } from './overdue.ts';
 
 /** How often to check a hook whose Job cannot be watched (ms). */
 const UNWATCHED_INTERVAL_MS = 10_000;
+/** Pods are not watched, and a Job does not change when its pod cannot pull an image (ms). */
+export const STUCK_CHECK_MS = 10_000;
 /** When to try again to create a Job that the API server rejected for now (ms). */
 const RETRY_MS = 2_000;
 
@@ -58,6 +60,8 @@ export class HookRunner {
     if (this.record.sync?.ended === true) return;
     for (const status of this.record.hooks.filter(({ state }) => state === 'Running'))
       if (isOwn(status)) await this.#check(status);
+    for (const status of this.record.hooks.filter(({ runsOn }) => runsOn))
+      this.record = withHook(this.record, await lookAtOverdue(this.#run, status));
   }
 
   /**
@@ -83,11 +87,15 @@ export class HookRunner {
     return { next: 'passed' };
   }
 
-  /** Like `advance`; a hook that is held back waits for health. @throws Halt `WaitingForHook` while one runs */
-  async run(...args: Parameters<HookRunner['advance']>): Promise<NextHook> {
-    const due = await this.advance(...args);
+  /** Like `advance`. @param whyNot holds a hook back, with that message @throws Halt `WaitingForHook` while one runs */
+  async run(
+    phase: Exclude<HookPhase, 'syncFailed'>,
+    whyNot: (hook: Hook) => string | undefined = () => undefined,
+  ): Promise<NextHook> {
+    const due = await this.advance(phase, (hook) => whyNot(hook) === undefined);
     if (due.next === 'wait') throw this.waitFor(due.status);
-    if (due.next === 'start') this.record = withHook(this.record, { ...due.status, message: UNTIL_HEALTHY });
+    if (due.next === 'start')
+      this.record = withHook(this.record, { ...due.status, message: whyNot(due.hook) ?? '' });
     return due;
   }
 
@@ -200,5 +208,6 @@ export function objectOf(status: HookStatus): string {
 /** `preSync hook migrate failed (Job …): why` */
 export function failureText(status: HookStatus): string {
   const details = status.message === undefined ? '' : `: ${status.message}`;
-  return `${textOf(status)} failed (${objectOf(status)})${details}`;
+  const rest = status.runsOn === true ? '; it was not stopped, and the next sync waits for its end' : '';
+  return `${textOf(status)} failed (${objectOf(status)})${details}${rest}`;
 }

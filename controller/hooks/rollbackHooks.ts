@@ -1,6 +1,6 @@
 import type { ReleaseStatus } from '../../api/release.ts';
 import { isRollbackPhase } from '../../engine/hooks/hook.ts';
-import { pending, type HookRecord } from '../../engine/hooks/sync.ts';
+import { pending, type HookRecord, UNTIL_HEALTHY } from '../../engine/hooks/sync.ts';
 import { Halt } from '../base/halt.ts';
 import { failureText, type HookRunner, textOf } from './hookRunner.ts';
 
@@ -42,7 +42,8 @@ export async function runRollbackPhase(
     runner.skip([phase], 'spec.content.helm.rollbackHooks is false');
     return true;
   }
-  const due = await runner.run(phase, () => isHealthy || own.some(({ state }) => state !== 'Pending'));
+  const mayStart = isHealthy || own.some(({ state }) => state !== 'Pending');
+  const due = await runner.run(phase, () => (mayStart ? undefined : UNTIL_HEALTHY));
   if (due.next !== 'failed') return due.next === 'passed';
   runner.skip(['preRollback', 'postRollback'], `${textOf(due.status)} failed`);
   const remedy =

@@ -69,7 +69,8 @@ function closedGate(
     objects: objectsOfWave(previous).map(({ key }): ObservedObject => ({ key, health: healthOf(key) })),
   };
   const wasOpen = objects.some(({ key }) => wasApplied(key));
-  const decision = judgeGate(gateOf(objects), applied, { wasOpen, now: now() });
+  const at = now();
+  const decision = judgeGate(gateOf(objects), applied, { wasOpen, now: at });
   if (decision.gate === 'open') return undefined;
   const waves = { waiting: wave.number, previous: previous.number };
   const message = gateMessage(decision, waves);
@@ -84,7 +85,9 @@ function closedGate(
       failure: gateFailure(decision),
       summary,
     });
-  const dueAt = Math.min(decision.until ?? Infinity, requeueAt);
+  // After the limit, the gate only waits for `stableFor`, whose end is an event.
+  const { until = Infinity } = decision;
+  const dueAt = Math.min(until > at ? until : Infinity, requeueAt);
   return new Halt(message, { reason: 'WaitingForWaveHealth', resume: 'event', dueAt, summary });
 }
 

@@ -79,6 +79,16 @@ export function waitsForHealth({ state, message }: HookStatus): boolean {
   return state === 'Pending' && message === UNTIL_HEALTHY;
 }
 
+/** The pods may need the hook, and then neither gets on. @returns a line for the status if a hook waits for health */
+export function waitingHookLines(hooks: readonly HookStatus[] = []): string[] {
+  const hook = hooks.find(waitsForHealth);
+  if (hook === undefined) return [];
+  const field = hook.object === undefined ? 'lifecycleHooks.postSyncAfter' : 'content.helm.postHooksAfter';
+  return [
+    `${hook.phase} hook ${hook.name} waits until all objects are healthy: if they need it, set spec.${field}: Applied`,
+  ];
+}
+
 export type NextHook =
   /** All hooks of the phase have run. */
   | { next: 'passed' }

@@ -3,6 +3,7 @@ import { crashLoopOf } from '../pods/crashes.ts';
 import type { Pod } from '../pods/podStatus.ts';
 import { revisionOf } from '../pods/workload.ts';
 import { policyOf } from '../objects/policy.ts';
+import { lastPassed } from './versions.ts';
 
 // A healthy version can still fail until its deadline, if its pods keep crashing (docs/reference/rollout.md, "Pods that crash later").
 // Times are in milliseconds since the epoch.
@@ -135,12 +136,13 @@ export function isDiscredited(
  * @param after the rest of the next status
  */
 export function probationOf(
-  { spec, status: before = {} }: Release,
+  release: Release,
   after: ReleaseStatus,
   { hasPods, now }: { hasPods: boolean; now: Date },
 ): Probation | undefined {
+  const { spec, status: before = {} } = release;
   const { lastHealthy, lastAttempted } = after;
-  const previous = before.lastHealthy;
+  const previous = lastPassed(release);
   const isNew = lastHealthy !== undefined && lastHealthy.renderRef !== previous?.renderRef;
   const deadlineMs = deadlineOf(spec);
   if (deadlineMs === undefined || (isNew && (!hasPods || spec.pin !== undefined))) return undefined;

@@ -2,6 +2,7 @@
 import type { JobRecord, ReleaseStatus } from '../../api/release.ts';
 import { defined } from '../objects/value.ts';
 import { withoutInstallation } from './installation.ts';
+import { lastHooksIn } from './stranded.ts';
 
 type Arrival = NonNullable<ReleaseStatus['arrival']>;
 
@@ -23,7 +24,9 @@ function jobsOfAllVersions({ jobs = [], history = [] }: ReleaseStatus): JobRecor
   return jobs.filter((job) => history.every(({ renderRef }) => hasRunIn(job, renderRef)));
 }
 
-function failedHookIn({ hooks = [], hookSync, chart }: ReleaseStatus): Arrival['failedHook'] {
+function failedHookIn(status: ReleaseStatus): Arrival['failedHook'] {
+  const { chart } = status;
+  const { hooks = [], hookSync } = lastHooksIn(status);
   const hook = hooks.find(
     ({ phase, state }) =>
       state === 'Failed' &&

@@ -3,6 +3,8 @@ import { jsonObjectIn } from '../../api/json.ts';
 import type { HookStatus, Release, ReleaseStatus } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { defined, isMap, omit } from '../objects/value.ts';
+import { STATUS_FORMAT } from './legacy/statusOfFormat7.ts';
+import { lastHooksIn } from './stranded.ts';
 
 // The checkpoint is the part of a status that cannot be observed again. The inventory has it, since backups leave statuses out
 // (docs/operation/backup-contents.md, "What Convoy remembers"). Each change of it costs a write, so it leaves out what is only under way.
@@ -22,18 +24,23 @@ const MAX_MESSAGE = 1_000;
 /** @returns JSON, which is the same for the same content */
 export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus): string {
   const { chart, contentType, target, lastSuccessful, lastHealthy, history, pin, jobs } = status;
-  const { rollout, stranded, attempt, probation, sync, hookSync, hooks, unfinished } = status;
+  const { rollout, attempt, probation, sync, unfinished } = status;
+  const stranded = status.stranded?.state === 'Progressing' ? undefined : status.stranded;
+  // Without its record, a restored version would pass without the hooks that it still owes.
+  const { hookSync, hooks } = stranded === undefined ? lastHooksIn(status) : status;
   const isRollingBack = attempt?.kind === 'Rollback';
   const isOpen = rollout?.state === 'Progressing' && !isRollingBack;
   const lasting = defined({
     ...{ chart, contentType, target, lastSuccessful, lastHealthy, history, pin, jobs, hookSync },
     copiedFrom: status.copiedFrom,
+    format: STATUS_FORMAT,
     rollout: isOpen ? undefined : rollout && shortened(rollout),
-    stranded: stranded?.state === 'Progressing' ? undefined : stranded && omit(stranded, 'message'),
+    stranded:
+      stranded && defined({ ...omit(stranded, 'message', 'attempt'), hooks: lastingHooks(stranded.hooks) }),
     attempt: isRollingBack ? omit(attempt, 'waves', 'request') : undefined,
     probation: probation?.hasFailed === true ? probation : undefined,
     unfinished: unfinished?.map(shortened),
-    hooks: hooks?.map((hook) => lastingHook(hook, hooks)),
+    hooks: lastingHooks(hooks),
     // The annotation of the last request is restored too, and must not count as a new one.
     sync: sync?.recent && {
       recent: sync.recent
@@ -51,13 +58,17 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
   );
 }
 
+function lastingHooks(hooks: readonly HookStatus[] | undefined): HookStatus[] | undefined {
+  return hooks?.map((hook) => lastingHook(hook, hooks));
+}
+
 /** A phase that was under way begins again, since its Jobs may not be restored. */
 function lastingHook(hook: HookStatus, all: readonly HookStatus[]): HookStatus {
   const { name, phase, namespace, object } = hook;
   const isOpen = all.some(
     (one) => one.phase === phase && (one.state === 'Running' || one.state === 'Pending'),
   );
-  if (!isOpen) return shortened(hook);
+  if (!isOpen) return shortened(omit(hook, 'runsOn'));
   return defined({
     name,
     phase,

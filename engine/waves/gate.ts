@@ -8,6 +8,7 @@ import type { ObjectKey } from '../../api/object.ts';
 import { defined } from '../objects/value.ts';
 import { objectsOfWave, type PlannedObject, type PlannedWave } from '../plan/plan.ts';
 import { objectInState } from '../../api/storedPhrases.ts';
+import { isSettling } from '../health/assessment.ts';
 
 /** How a failed wave changes the status of a Release. */
 export interface WaveFailure {
@@ -172,7 +173,8 @@ export function judgeGate(
   const since = wasOpen ? Math.max(previous.startedAt, lossOf(unhealthy, now)) : previous.startedAt;
   if (gate.limitMs === undefined) return { gate: 'hold', unhealthy, since };
   const until = since + gate.limitMs;
-  return { gate: now >= until ? 'failed' : 'hold', unhealthy, since, until };
+  const isLate = now >= until && !unhealthy.every(({ health }) => isSettling(health));
+  return { gate: isLate ? 'failed' : 'hold', unhealthy, since, until };
 }
 
 /** Returns when the previous wave stopped being healthy; objects without a state count from now. */

@@ -47,8 +47,8 @@ spec:
           priority: 1
         - name: Revision
           type: string
-          jsonPath: .status.lastAttempted.revision
-          description: The revision of the source that is applied or pinned
+          jsonPath: .status.lastSuccessful.revision
+          description: The last revision of the source that was applied completely
           priority: 1
         - name: Cluster
           type: string
@@ -2151,7 +2151,7 @@ spec:
                             - apiServerProxy
                           description: "How the controller connects to the pods. Default: direct."
                       description: Where the pods serve their rollout report.
-                  description: "How health is assessed. If absent, health is not checked: no wave waits, and every render counts as healthy."
+                  description: How health is assessed. If absent, health still decides Ready, but no wave waits, and status.lastHealthy is each render.
                 failurePolicy:
                   type: object
                   properties:
@@ -2168,13 +2168,13 @@ spec:
                       enum:
                         - Ignore
                         - FailRollout
-                      description: With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once. If absent, that holds for the hooks of a chart with a rollback policy.
+                      description: "With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once. Default: FailRollout."
                     stranded:
                       type: string
                       enum:
                         - Keep
                         - RollBack
-                      description: "For a version whose rollout is open when the source fails, or when the next version waits or is rejected. With RollBack and a rollback policy, it goes back if it is unhealthy at its own deadline, or if it has been stranded for that long with waves or postSync hooks left. Running hooks end first. A rollback that has hooks needs a pin instead. Default: Keep."
+                      description: "For a version that has begun, while the next one cannot start. With RollBack, the rollback policy applies to it. With Keep, it is not rolled back. Default: RollBack."
                   description: What to do if a new render does not become healthy. If absent, rollouts are not tracked.
                 syncPolicy:
                   type: object
@@ -2301,7 +2301,7 @@ spec:
                           enum:
                             - Applied
                             - Healthy
-                          description: "With Healthy, they stay until all objects of the render are healthy. Default: Applied."
+                          description: With Healthy, they stay until all objects of the render are healthy. If absent, they do so if a workload is among them.
                       description: What happens to objects that the render no longer contains.
                     ignoreFields:
                       type: array
@@ -2469,7 +2469,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                           timeout:
                             type: string
-                            description: "Time limit for the Job. Default: 5m."
+                            description: "Time after which the hook fails. If absent, the activeDeadlineSeconds of the Job replaces the default. A preSync hook that is at work is not stopped, unless onFailure is Continue. Default: 5m."
                             pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                             maxLength: 32
                             x-kubernetes-validations:
@@ -2507,7 +2507,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                           timeout:
                             type: string
-                            description: "Time limit for the Job. Default: 5m."
+                            description: "Time after which the hook fails. If absent, the activeDeadlineSeconds of the Job replaces the default. A preSync hook that is at work is not stopped, unless onFailure is Continue. Default: 5m."
                             pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                             maxLength: 32
                             x-kubernetes-validations:
@@ -2530,7 +2530,7 @@ spec:
                       enum:
                         - Applied
                         - Healthy
-                      description: "When the postSync hooks of the spec and of the source start: after the last wave, or when all objects are healthy. Default: Applied."
+                      description: "When the postSync hooks of the spec and of the source start: after the last wave, or when all objects are healthy. Default: Healthy."
                     syncFailed:
                       type: array
                       items:
@@ -2551,7 +2551,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                           timeout:
                             type: string
-                            description: "Time limit for the Job. Default: 5m."
+                            description: "Time after which the hook fails. If absent, the activeDeadlineSeconds of the Job replaces the default. A preSync hook that is at work is not stopped, unless onFailure is Continue. Default: 5m."
                             pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                             maxLength: 32
                             x-kubernetes-validations:
@@ -3124,10 +3124,16 @@ spec:
                             pattern: ^sha256:[0-9a-f]{64}$
                             maxLength: 71
                         description: A render of the chart.
-                      description: The current render, then the last applied one, and those that a rollback may apply.
-                      maxItems: 4
+                      description: The current render, then those that run, and those that a rollback may apply.
+                      maxItems: 5
                       x-kubernetes-list-type: atomic
                   description: How the chart was rendered. It is rendered once for each input.
+                format:
+                  type: integer
+                  description: The stored format of the status; absent before format 8.
+                  format: int64
+                  minimum: 0
+                  maximum: 9007199254740991
                 target:
                   type: object
                   required:
@@ -3241,7 +3247,7 @@ spec:
                       description: When.
                       format: date-time
                       maxLength: 64
-                  description: The last render that was healthy; a rollback applies it again.
+                  description: The last render that has passed; a rollback applies it again. Without spec.healthAssessment, it is each render.
                 probation:
                   type: object
                   required:
@@ -3400,7 +3406,6 @@ spec:
                     - renderRef
                     - revision
                     - startedAt
-                    - since
                   properties:
                     state:
                       type: string
@@ -3434,15 +3439,287 @@ spec:
                       type: string
                       description: Details of the state.
                       maxLength: 32768
+                    attempt:
+                      type: object
+                      required:
+                        - renderRef
+                        - kind
+                        - startedAt
+                        - dryRunPassed
+                      properties:
+                        renderRef:
+                          type: string
+                          description: Digest of the render.
+                          pattern: ^sha256:[0-9a-f]{64}$
+                          maxLength: 71
+                        kind:
+                          type: string
+                          enum:
+                            - Sync
+                            - Rollback
+                          description: Sync applies the render of the source or the pinned one; Rollback applies the last healthy one.
+                        request:
+                          type: object
+                          required:
+                            - id
+                            - force
+                          properties:
+                            id:
+                              type: string
+                              description: Id of the request.
+                              minLength: 1
+                              maxLength: 64
+                            force:
+                              type: boolean
+                              description: Whether the sync was forced.
+                          description: The sync request that started the attempt; absent once the request has a result.
+                        startedAt:
+                          type: string
+                          description: When the attempt started, or when its first object was applied.
+                          format: date-time
+                          maxLength: 64
+                        dryRunPassed:
+                          type: boolean
+                          description: Whether the dry run and the ownership check passed.
+                        waves:
+                          type: array
+                          items:
+                            type: object
+                            required:
+                              - number
+                              - resources
+                              - startedAt
+                              - applied
+                            properties:
+                              number:
+                                type: integer
+                                description: The number of the wave.
+                                format: int32
+                                minimum: -32768
+                                maximum: 32767
+                              resources:
+                                type: integer
+                                description: Number of objects in the wave.
+                                format: int64
+                                minimum: 0
+                                maximum: 9007199254740991
+                              healthy:
+                                type: boolean
+                                description: Whether all objects are Healthy; absent until every object is assessed for this render.
+                              startedAt:
+                                type: string
+                                description: When the first object of this wave was applied for the current render.
+                                format: date-time
+                                maxLength: 64
+                              applied:
+                                type: integer
+                                description: Number of applied objects.
+                                format: int64
+                                minimum: 0
+                                maximum: 9007199254740991
+                            description: A wave that is partly applied.
+                          description: Waves that are in progress or failed. Absent until objects are applied.
+                          maxItems: 4096
+                          x-kubernetes-list-type: atomic
+                      description: The render that is being applied or that failed. Stored before the first hook or object, so that a restarted controller continues it. Absent once the render is applied.
+                    hooks:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - name
+                          - phase
+                          - state
+                          - namespace
+                        properties:
+                          name:
+                            type: string
+                            description: Name of the hook in spec.lifecycleHooks, or of its object in the render.
+                            maxLength: 253
+                          phase:
+                            type: string
+                            enum:
+                              - preSync
+                              - postSync
+                              - syncFailed
+                              - preDelete
+                              - postDelete
+                              - preRollback
+                              - postRollback
+                            description: The phase of the hook.
+                          state:
+                            type: string
+                            enum:
+                              - Pending
+                              - Running
+                              - Succeeded
+                              - Failed
+                              - Skipped
+                            description: "State of the hook. Pending: not started yet; Skipped: it will not run."
+                          namespace:
+                            type: string
+                            description: Namespace of the Job.
+                            maxLength: 63
+                          object:
+                            type: object
+                            required:
+                              - apiVersion
+                              - kind
+                            properties:
+                              apiVersion:
+                                type: string
+                                description: Its apiVersion.
+                                maxLength: 317
+                              kind:
+                                type: string
+                                description: Its kind.
+                                maxLength: 63
+                              deleteIf:
+                                type: array
+                                items:
+                                  type: string
+                                  enum:
+                                    - Succeeded
+                                    - Failed
+                                  description: A result.
+                                description: Results after which it is deleted.
+                                maxItems: 2
+                                x-kubernetes-list-type: atomic
+                              deleted:
+                                type: boolean
+                                description: Whether it was deleted after its result.
+                            description: Only for the hook of a chart, which can be of any kind and keeps its name.
+                          job:
+                            type: string
+                            description: Name of the Job; absent until the hook starts.
+                            maxLength: 253
+                          uid:
+                            type: string
+                            description: UID of the Job; absent until the Job exists.
+                            maxLength: 128
+                          startedAt:
+                            type: string
+                            description: When the hook started.
+                            format: date-time
+                            maxLength: 64
+                          completedAt:
+                            type: string
+                            description: When the hook ended.
+                            format: date-time
+                            maxLength: 64
+                          runsOn:
+                            type: boolean
+                            description: If true, the hook has failed by its timeout, and its Job is still at work.
+                          message:
+                            type: string
+                            description: Details of the state, such as why the hook failed or was skipped.
+                            maxLength: 32768
+                        description: One hook of the last sync.
+                      description: Its hooks.
+                      maxItems: 256
+                      x-kubernetes-list-type: atomic
+                    hookSync:
+                      type: object
+                      required:
+                        - renderRef
+                        - startedAt
+                      properties:
+                        renderRef:
+                          type: string
+                          description: Digest of the render.
+                          pattern: ^sha256:[0-9a-f]{64}$
+                          maxLength: 71
+                        request:
+                          type: string
+                          description: The last sync request that has started or joined the sync.
+                          minLength: 1
+                          maxLength: 64
+                        startedAt:
+                          type: string
+                          description: When the sync started.
+                          format: date-time
+                          maxLength: 64
+                        specDigest:
+                          type: string
+                          description: Digest of the hooks in spec.lifecycleHooks when the sync started.
+                          pattern: ^sha256:[0-9a-f]{64}$
+                          maxLength: 71
+                        passed:
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                              - preSync
+                              - apply
+                              - postSync
+                              - preDelete
+                              - postDelete
+                              - preRollback
+                              - postRollback
+                            description: A step.
+                          description: Completed steps; their hooks do not run again.
+                          maxItems: 7
+                          x-kubernetes-list-type: atomic
+                        failures:
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                              - WaveFailed
+                              - RolloutFailed
+                              - HookFailed
+                              - ApplyFailed
+                            description: A reason.
+                          description: Failures that started syncFailed hooks and still exist.
+                          maxItems: 4
+                          x-kubernetes-list-type: atomic
+                        failure:
+                          type: object
+                          required:
+                            - reason
+                            - at
+                          properties:
+                            reason:
+                              type: string
+                              enum:
+                                - WaveFailed
+                                - RolloutFailed
+                                - HookFailed
+                                - ApplyFailed
+                              description: The reason of the failure.
+                            at:
+                              type: string
+                              description: When.
+                              format: date-time
+                              maxLength: 64
+                          description: The last failure that started syncFailed hooks.
+                        unchecked:
+                          type: string
+                          description: The render that ran when this sync began, if its postSync hooks had not passed.
+                          pattern: ^sha256:[0-9a-f]{64}$
+                          maxLength: 71
+                        lacksWorkloads:
+                          type: boolean
+                          description: It upgrades a new namespace in which workloads are missing, so a forced sync skips a hook that has failed.
+                        isAdvisory:
+                          type: boolean
+                          description: If true, a postSync hook had failed before format 8, when that did not fail a rollout.
+                        abandoned:
+                          type: boolean
+                          description: If true, a forced pin or an unpin has ended this sync. A hook that still runs may finish.
+                        ended:
+                          type: boolean
+                          description: If true, the next sync starts as soon as the running hooks of this one are deleted.
+                      description: The sync that the hooks in status.hooks belong to.
                     since:
                       type: string
-                      description: Since when nothing applies it.
+                      description: Set if the version was at rest before format 8. It stays as it is.
                       format: date-time
                       maxLength: 64
                     hasPassedHooks:
                       type: boolean
-                      description: Its postSync hooks have passed.
-                  description: "With a rollback policy: the rollout that was open when the source failed, or the next render waited or was rejected. It only advances with spec.failurePolicy.stranded: RollBack."
+                      description: Only written before format 8.
+                  description: The version that had begun and had no verdict when the source changed or failed. It goes on until the next one begins.
                 pin:
                   type: object
                   required:
@@ -3855,6 +4132,9 @@ spec:
                         description: When the hook ended.
                         format: date-time
                         maxLength: 64
+                      runsOn:
+                        type: boolean
+                        description: If true, the hook has failed by its timeout, and its Job is still at work.
                       message:
                         type: string
                         description: Details of the state, such as why the hook failed or was skipped.
@@ -3946,6 +4226,9 @@ spec:
                     lacksWorkloads:
                       type: boolean
                       description: It upgrades a new namespace in which workloads are missing, so a forced sync skips a hook that has failed.
+                    isAdvisory:
+                      type: boolean
+                      description: If true, a postSync hook had failed before format 8, when that did not fail a rollout.
                     abandoned:
                       type: boolean
                       description: If true, a forced pin or an unpin has ended this sync. A hook that still runs may finish.
@@ -4041,7 +4324,7 @@ spec:
                         maxLength: 64
                       unproven:
                         type: boolean
-                        description: If true, the render has not become healthy, or has failed its probation. `rollback` does not choose it.
+                        description: If true, the render has not become healthy, has not passed its postSync hooks, or has failed its probation. `rollback` does not choose it.
                       by:
                         type: string
                         description: The user who requested the sync.

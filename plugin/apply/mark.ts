@@ -18,8 +18,9 @@ export function withMark(
   said: Omit<CommandMark, 'began' | 'generation'>,
 ): Release {
   const isSame = sameJson(release.spec, live?.spec);
-  const { deadline, hookTimeout } = commandOf(live) ?? {};
-  if (isSame && said.deadline === deadline && said.hookTimeout === hookTimeout) return release;
+  const known = commandOf(live);
+  const lasting = ['deadline', 'hookTimeout', 'health'] as const;
+  if (isSame && lasting.every((field) => said[field] === known?.[field])) return release;
   const mark: CommandMark = {
     began: BEGAN,
     generation: (live?.metadata.generation ?? 0) + Number(!isSame),

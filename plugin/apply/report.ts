@@ -10,6 +10,7 @@ import { doneText } from '../release/syncPage.ts';
 import { type Advice, failureOf } from './failure.ts';
 import type { RolloutView } from './progress.ts';
 import { versionName } from './versionName.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
 
 /** A log has no width, but its readers have. */
 export const LOG_WIDTH = 120;
@@ -51,7 +52,7 @@ function readyLines(view: RolloutView, now: Date): string[] {
     history.some(({ number }) => number === 0) &&
     history.every(({ number, appliedAt }) => number <= 1 && Date.parse(appliedAt) > view.since - 2_000);
   return [
-    `Release ${name} in ${namespace} is ready: ${done}${runs ?? ''}`,
+    `Release ${name} in ${namespace} is ${readinessOf(release).status === 'True' ? 'ready' : 'applied'}: ${done}${runs ?? ''}`,
     ...edits,
     ...(isTakeover ? ['It has taken over existing objects. Version 0 has them as they were.'] : []),
     ...unprunedLines(release).map((line, at) => `${at === 0 ? 'Not pruned yet: ' : '  '}${printable(line)}`),

@@ -24,6 +24,7 @@ import {
 } from './settings.ts';
 import type { Wanted } from './wanted.ts';
 import { isSameSpec } from './write.ts';
+import { isHealthOff } from '../../api/command.ts';
 
 /** The command, with what its mark says. */
 export interface Applying extends Invocation {
@@ -109,7 +110,7 @@ async function write(
 async function marked(
   { flags, commit, isDeadlineOfTimeout }: Applying,
   driver: Driver,
-  { wanted: { release, live }, checked }: Prepared,
+  { wanted: { release, live, isFromFile }, checked }: Prepared,
 ): Promise<Release> {
   // An installed controller would also use the annotation for later commits.
   const isNeedless =
@@ -117,7 +118,9 @@ async function marked(
   const metadata = withAllowEmpty(release.metadata, { allowEmpty: undefined }, isNeedless);
   // The revision of a remote source says this already.
   const parts = release.spec.source.secret === undefined ? [] : [checked.chart, await commit];
+  const staysOff = !isFromFile && isHealthOff(live) && release.spec.healthAssessment === undefined;
   return withMark({ ...release, metadata }, live, {
+    health: flags.health === false || staysOff ? false : undefined,
     by: await driver.user(),
     input: parts.filter(Boolean).join(', ') || undefined,
     deadline: isDeadlineOfTimeout ? lastingDeadline(live) : undefined,

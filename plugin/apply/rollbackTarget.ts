@@ -7,6 +7,7 @@ import { pinnedNumber } from '../../engine/rollout/renders.ts';
 import {
   goodVersionBefore,
   goodVersionBehindFailure,
+  lastPassed,
   versionsOf,
   wasHealthy,
 } from '../../engine/rollout/versions.ts';
@@ -29,7 +30,8 @@ export function rollbackTargetOf(release: Release): RollbackTarget {
     refuseUnhealthy(release, stays);
     return { stays };
   }
-  const { spec, status: { pin: pinned, lastHealthy, history = [] } = {} } = release;
+  const { spec, status: { pin: pinned, history = [] } = {} } = release;
+  const lastHealthy = lastPassed(release);
   const versions = versionsOf(release);
   const pinnedRef = spec.pin?.renderRef ?? pinned?.renderRef;
   const isUnderWay =

@@ -6,7 +6,7 @@ import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { HealthAssessment, Release, ReleaseSpec } from '../../api/release.ts';
 import type { Flags } from '../cli/flags.ts';
 import { usageProblem } from '../../client/base/problem.ts';
-import { commandOf } from '../../api/command.ts';
+import { commandOf, isHealthOff } from '../../api/command.ts';
 import { omit } from '../../engine/objects/value.ts';
 import { rollsBack } from '../../engine/objects/policy.ts';
 
@@ -81,7 +81,7 @@ function withHookTimeout(spec: ReleaseSpec, hookTimeout: string): ReleaseSpec {
 /** The protections that a Release has switched off, each with the flag that switches it on. */
 export function protectionsOff({ metadata, spec }: Release): string[] {
   return [
-    spec.healthAssessment === undefined && 'health is not checked (--health)',
+    isHealthOff({ metadata, spec }) && 'nothing waits for health (--health)',
     !rollsBack(spec.failurePolicy?.rollback) && 'nothing is rolled back (--rollback)',
     metadata.annotations?.[ALLOW_EMPTY] === 'true' && 'its source may be empty (--allow-empty=false)',
   ].filter((text) => text !== false);

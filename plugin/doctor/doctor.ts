@@ -12,15 +12,18 @@ import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
 import { storedFormatOf } from '../../engine/installation/storedFormat.ts';
 import { leftDataFindings } from './leftData.ts';
+import { turningRedFindings } from './turningRed.ts';
 
 const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS, ...SHARING_CHECKS };
 
 /** The `doctor` command: says what is wrong with Convoy in a cluster, and how to fix it. The exit code is 1 if there are errors. */
 export const doctor: Command = async (call) => {
   const { flags, io } = call;
-  const { facts, left } = await withSession(flags, io.env, async (session) => {
+  const { facts, left, red } = await withSession(flags, io.env, async (session) => {
     const read = await readFacts(session, () => io.now());
-    return { facts: read, left: await leftDataFindings(session, read) };
+    const found = [leftDataFindings(session, read), turningRedFindings(session, read.releases)] as const;
+    const [data, health] = await Promise.all(found);
+    return { facts: read, left: data, red: health };
   });
   const checks = { ...CHECKS, ...(facts.dashboards.length > 0 && DASHBOARD_CHECKS) };
   const results = Object.entries(isOnlyLocal(facts) ? CONTENT_CHECKS : checks).map(([check, run]) => ({
@@ -28,6 +31,7 @@ export const doctor: Command = async (call) => {
     findings: run(facts),
   }));
   results.push({ check: 'data has a Release', findings: left });
+  if (red.length > 0) results.push({ check: 'Releases stay ready', findings: red });
   const findings = results.flatMap((result) => result.findings);
   const passed = results.filter((result) => result.findings.length === 0).length;
   const data = { findings, passed, notChecked: facts.unread, format: storedFormatOf(facts.crds.values()) };

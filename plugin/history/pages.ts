@@ -3,6 +3,7 @@ import { fieldChanges } from '../../client/compare/compare.ts';
 import type { HistoryDiff } from '../../client/history/renders.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { ago, shortDigest } from '../../client/text/text.ts';
+import { lastPassed } from '../../engine/rollout/versions.ts';
 
 /** The output of `release history diff -o json`. */
 export function historyDiffData({ before, after, objects, notes }: HistoryDiff): unknown {
@@ -68,8 +69,8 @@ export function historyData(release: Release): unknown {
 }
 
 /** If the same render was applied several times, only its newest entry shows the roles. */
-function rolesOf({ number, renderRef }: HistoryEntry, { status = {} }: Release): Role[] {
-  const { history = [], lastSuccessful, lastHealthy, rollout, pin, unfinished = [] } = status;
+function rolesOf({ number, renderRef }: HistoryEntry, release: Release): Role[] {
+  const { history = [], lastSuccessful, rollout, pin, unfinished = [] } = release.status ?? {};
   const newest = history.find((entry) => entry.renderRef === renderRef);
   if (newest?.number !== number) return [];
   const outcome =
@@ -81,7 +82,7 @@ function rolesOf({ number, renderRef }: HistoryEntry, { status = {} }: Release):
   return [
     ...(lastSuccessful?.renderRef === renderRef ? (['applied'] as const) : []),
     ...(pin?.renderRef === renderRef ? (['pinned'] as const) : []),
-    ...(lastHealthy?.renderRef === renderRef ? (['last healthy'] as const) : []),
+    ...(lastPassed(release)?.renderRef === renderRef ? (['last healthy'] as const) : []),
     ...(end === undefined ? [] : [end]),
   ];
 }

@@ -27,6 +27,10 @@ import { requireNamespaces } from './namespaces.ts';
 import { deleteInstalled } from './objects.ts';
 import { merged, planOf, refuseDowngrade, settingsOf, teamsOf, without, withPushedImage } from './plan.ts';
 import { chosenAmong, findRecords, type InstallRecord, requireAlone } from './record.ts';
+import { RESOURCES } from '../../api/group.ts';
+import type { Release } from '../../api/release.ts';
+import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
+import { turningRedLines } from '../doctor/turningRed.ts';
 
 const DEFAULT_TIMEOUT_MS = 300_000;
 
@@ -82,6 +86,7 @@ async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<numbe
       const before = earlier(records, session, call, verb);
       if (before === undefined && !flags.force)
         requireAlone(settingsOf(call, before, session.namespace), records);
+      if (before !== undefined) io.stderr.write(textOf(await redAfter(session, before)));
       const change = {
         call,
         session,
@@ -98,6 +103,15 @@ async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<numbe
       throw error;
     }
   });
+}
+
+/** Lists the Releases that the upgrade turns red. */
+async function redAfter(session: Session, { settings }: InstallRecord): Promise<string[]> {
+  const scope = settings.isNamespaced ? { namespace: settings.namespace } : {};
+  const all = await session.client
+    .listAll<Release>(RESOURCES.Release, scope)
+    .catch(unless(isForbidden, isNotFound));
+  return await turningRedLines(session, all?.items ?? []);
 }
 
 /** Finds the installation to change. @throws CliProblem if it is not possible to tell which */

@@ -15,7 +15,7 @@ import { span } from '../../client/text/span.ts';
 import { ageOf, printable, shortDigest } from '../../client/text/text.ts';
 import { durationOf, observedData } from '../waves/page.ts';
 import { timeOf } from '../../client/lines/waveTime.ts';
-import { hookTable } from './hookTable.ts';
+import { hookTable, strandedHookTable } from './hookTable.ts';
 import { rolloutFields } from './rolloutFields.ts';
 import { rolloutDeadline } from '../../client/lines/deadline.ts';
 import {
@@ -46,6 +46,7 @@ export function whyData(report: WhyReport): Record<string, unknown> {
     },
     ...(gate === undefined ? {} : { gate: gateData(gate) }),
     ...(hooks.length === 0 ? {} : { hooks }),
+    ...(release.status?.stranded && { stranded: release.status.stranded }),
     ...(release.status?.unpruned && { unpruned: release.status.unpruned }),
     ...(report.warnings.length > 0 && { warnings: report.warnings }),
     objects: objects.map(objectData),
@@ -93,6 +94,7 @@ export function whyPage(report: WhyReport, page: Page): string[] {
     ),
     gateFacts(report, page),
     hookTable(hooksOf(report), page),
+    strandedHookTable(report.release, page),
     objectsHeading(report),
     ...objects.slice(0, SHOWN_OBJECTS).map((object) => objectSection(object, page)),
     more > 0 ? [`and ${more} more: ${statusCommand(report)}`] : [],

@@ -21,7 +21,7 @@ import { isForbidden, isNotFound } from '../../../kube/transport/errors.ts';
 import { RegistryError } from '../../../source/registry/errors.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import { healthReader, rolloutHealth } from './health.ts';
+import { healthReader } from './health.ts';
 import { planRender } from '../rendering/render.ts';
 
 /** Workloads whose pods are read at the same time. */
@@ -43,10 +43,7 @@ export async function judgePods(
   const { renderRef } = current.rendered;
   const mayBeHealthy = (): boolean =>
     current.inventory.isListedFor(renderRef) &&
-    !anyUnhealthy(
-      rolloutHealth(renderRef, healthOfRender(current.plan, healthReader(given, current))),
-      renderRef,
-    );
+    !anyUnhealthy({ ...healthOfRender(current.plan, healthReader(given, current)), renderRef }, renderRef);
   const trial = dueTrial(release, { renderRef, mayBeHealthy }, services.now().getTime());
   if (trial === undefined) return { run: given, current };
   const isWanted = trial.renderRef === renderRef;

@@ -1,0 +1,48 @@
+// The last look at a stranded version, before a hook or a wave of the wanted one.
+import { RenderUnreadable } from '../../../api/storedRender.ts';
+import { isProven } from '../../../engine/rollout/versions.ts';
+import { statusOf } from '../../../engine/status/statusOf.ts';
+import { isAtRest, isTakenBack } from '../../../engine/status/stranded.ts';
+import { unless } from '../../../kube/transport/errors.ts';
+import { RegistryError } from '../../../source/registry/errors.ts';
+import { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { strandedRun } from '../../run/strandedRun.ts';
+import { assess } from '../applying/apply.ts';
+import { compareRender } from '../drift.ts';
+import { healthReader } from '../health/health.ts';
+import { workloadsOf } from '../health/probation.ts';
+import type { Rolling } from '../health/rollout.ts';
+import { appliedObjects, isWhollyApplied } from '../rendering/listing.ts';
+import { loadEarlier } from '../rendering/render.ts';
+
+/**
+ * Records the version if it has passed by now, so that a rollback returns to it, and ends its hooks.
+ * @throws Halt while a hook of it may finish
+ */
+export async function makeWay({ run: wanted, current, attempt, jobs }: Rolling): Promise<void> {
+  const { stranded } = wanted.stored.release.status ?? {};
+  if (stranded === undefined || isAtRest(stranded) || current.next !== undefined) return;
+  const run = strandedRun(wanted, stranded);
+  const isOpen =
+    current.purpose === 'Sync' && !isTakenBack(stranded) && !isProven(run.release, stranded.renderRef);
+  if (!isOpen && stranded.hookSync === undefined) return;
+  // A render that cannot be read must not keep the next one from being applied.
+  const version = await loadEarlier(run, current, stranded).catch(
+    unless((error) => error instanceof RenderUnreadable || error instanceof RegistryError),
+  );
+  const hooks = new LifecycleHooks(run, version ?? current, undefined);
+  await hooks.observe();
+  if (isOpen && version !== undefined && hooks.verdict === undefined)
+    await proveIfHealthy(run, version, jobs);
+  await hooks.makeWay({ isForced: attempt?.request?.force === true });
+}
+
+async function proveIfHealthy(run: ReleaseRun, version: CurrentRender, jobs: Rolling['jobs']): Promise<void> {
+  if (!isWhollyApplied(run.release, version)) return;
+  await compareRender(run, version, appliedObjects(run.release, version), jobs);
+  const { healthy } = assess(run, version, healthReader(run, version));
+  if (healthy === undefined) return;
+  const passed = { healthy, hasPods: workloadsOf(version.plan).length > 0, ready: 'unchanged' } as const;
+  await run.stored.write(statusOf(run.stored.release, passed, run.services.now()));
+}
