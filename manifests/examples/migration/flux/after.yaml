@@ -2,7 +2,6 @@ apiVersion: core.convoy.kumodo.io/v1alpha1
 kind: Release
 metadata: { name: database }
 spec:
-  healthAssessment: {}
   syncPolicy: { prune: { orphaned: true } }
   source:
     inline: |
@@ -19,7 +18,6 @@ apiVersion: core.convoy.kumodo.io/v1alpha1
 kind: Release
 metadata: { name: web }
 spec:
-  healthAssessment: {}
   syncPolicy:
     dependsOn: [{ name: database }]
     prune: { orphaned: true }
