@@ -3439,6 +3439,10 @@ spec:
                       type: string
                       description: Details of the state.
                       maxLength: 32768
+                    signer:
+                      type: string
+                      description: "With `verify`: who has signed the revision."
+                      maxLength: 512
                     attempt:
                       type: object
                       required:

@@ -5,7 +5,7 @@ import { formatSyncRequest, joinOrReplace } from '../../api/syncRequest.ts';
 import { handledIds, requestSync } from '../../client/act/sync.ts';
 import type { Session } from '../../client/session/session.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import { isAtWork } from '../../engine/hooks/running.ts';
+import { isRunning } from '../../engine/hooks/running.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { hasAddress } from '../../engine/source/place.ts';
 import type { Inputs } from '../../engine/waves/inputs.ts';
@@ -68,7 +68,8 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
 function isForced(live: Release | undefined, { retries }: KnownInput): boolean {
   const { hooks = [], rollout } = live?.status ?? {};
   const hasFailed = rollout?.state === 'RolledBack' || rollout?.state === 'Failed';
-  return retries && live !== undefined && (hasFailed || !hooks.some(isAtWork));
+  const isOverdue = hooks.some(({ runsOn }) => runsOn);
+  return retries && live !== undefined && !isOverdue && (hasFailed || !hooks.some(isRunning));
 }
 
 /** Whether the controller may have a revision from before the last push, also for another Release. */

@@ -112,7 +112,7 @@ export const DIFFERENCES: readonly Difference[] = [
   { row: ['a hook before the upgrade fails', 'can roll back', 'has applied nothing, and waits'] },
   { row: ['the first install was not applied completely', 'upgrades next', 'installs again'] },
   { row: ['`post-install` hooks have not succeeded', 'never runs them', 'runs them with the next upgrade'] },
-  { row: ['a Job or Pod of a hook still exists', 'may fail', 'replaces it after its end or timeout'] },
+  { row: ['a Job or Pod of a hook still exists', 'may fail', 'replaces it after its end'] },
   { row: ['a hook has `keep`', 'recreates it', 'updates it'] },
   {
     row: [

@@ -61,6 +61,19 @@ export async function waitForReady(
   return found as unknown as Release;
 }
 
+/** Whether the current generation is wholly applied, and nothing but its health can keep it from being ready. */
+export function isApplied({ metadata, status }: Release): boolean {
+  const [ready, applied] = (['Ready', 'Applied'] as const).map((type) =>
+    conditionOf(status?.conditions, type),
+  );
+  return (
+    [ready, applied].every((one) => one?.observedGeneration === metadata.generation) &&
+    applied?.status === 'True' &&
+    status?.attempt === undefined &&
+    ['Applied', 'Progressing', 'Degraded', 'AssessmentUnknown'].includes(ready?.reason ?? '')
+  );
+}
+
 /** The message of a Release's Ready condition, without the sentence at its beginning. */
 export function readyMessage(release: Release): string {
   return detailsIn(conditionOf(release.status?.conditions, 'Ready')?.message ?? '');

@@ -15,7 +15,7 @@ of the operator whose types and status code a rule was checked against. A rule t
 documentation. test/fixtures/health contains sample objects of these and of other operators, with model-labelled results.
 
 \`kubectl convoy install\` and the chart install these rules. With Kustomize, run \`kubectl apply -f manifests/health/\`. Every Release
-with \`spec.healthAssessment\` uses them, unless it has a [selector](health.md#which-rule-sets-are-used).
+uses them, unless it has a [selector](health.md#which-rule-sets-are-used).
 
 To override a rule, define one for the same kind in the Release, or select a rule set whose name sorts first.
 `;

@@ -3,6 +3,8 @@ import type { Application, Failure } from './story.ts';
 
 const labels = { 'app.kubernetes.io/name': 'shop' };
 const CLAIM = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+/** Nothing binds a claim here, so the pod of a StatefulSet does not start either. */
+const NEVER_BOUND = { 'convoy.kumodo.io/health': 'ignore' };
 
 function objectsOf(
   { isSecretKept, hasClaimTemplate }: Application,
@@ -28,10 +30,10 @@ function objectsOf(
       data: { password },
     },
     ...(hasClaimTemplate
-      ? [{ ...named('StatefulSet', 'web'), spec: { ...spec, volumeClaimTemplates } }]
+      ? [{ ...named('StatefulSet', 'web', NEVER_BOUND), spec: { ...spec, volumeClaimTemplates } }]
       : [
           { ...named('Deployment', 'web'), spec },
-          { ...named('PersistentVolumeClaim', 'data'), spec: CLAIM },
+          { ...named('PersistentVolumeClaim', 'data', NEVER_BOUND), spec: CLAIM },
         ]),
   ];
 }

@@ -205,7 +205,8 @@ describe('the status of a Release', () => {
       observedGeneration: 1,
       conditions: [ready('True', 'AllHealthy', '30 objects applied and healthy')],
       source: { revision: 'v1.2.4', fetchedAt: NOW },
-      lastAttempted: { revision: 'v1.2.3', at: NOW },
+      lastAttempted: { revision: 'v1.2.4', at: NOW },
+      lastSuccessful: { renderRef: SHA, revision: 'v1.2.3', at: NOW },
       rollout: { state: 'Succeeded', renderRef: SHA, startedAt: NOW },
       inventory: { entries: 30, shards: 1 },
     });

@@ -9,6 +9,7 @@ import { standIn, testAuthority } from '../../sources/standIn.ts';
 import { configMapYaml, releasesPath } from '../../support/releases.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { chartWith, ends, folderWith, objectsIn, version } from './fixture.ts';
+import { hookStates, hookYaml } from '../controller/hookObjects.ts';
 
 const cluster = useOwnCluster();
 const namespace = useNamespace(cluster);
@@ -41,8 +42,17 @@ test('A slow version is tried again with more time', async () => {
 test('--allow-empty holds once, and what stays switched off is printed', async () => {
   const chart = await chartWith(`{{ if .Values.on }}\n${configMapYaml('a')}\n{{ end }}`);
   await apply(0, '-f', chart, '--allow-empty', '--health=false');
-  expect(await apply(0, '-f', chart, '--set=on=true')).toContain('health is not checked');
+  expect(await apply(0, '-f', chart, '--set=on=true')).toContain('nothing waits for health');
   expect(await apply(1, '-f', chart, '--set=no=true')).toContain('add --allow-empty');
+});
+
+test('With --health=false, neither the command nor a hook nor the prune waits, also at the next command', async () => {
+  await apply(0, '-f', await version(1, { fail: 'unready' }), '--health=false');
+  const test = await folderWith({ 'test.yaml': hookYaml('check', 'postSync') });
+  expect(await apply(0, '-f', await version(2, { fail: 'unready' }), '-f', test)).toContain('is applied: ');
+  expect(hookStates(await release())).toEqual(['postSync check Succeeded']);
+  expect(await dataOf('only-1')).toBeUndefined();
+  await apply(1, '-f', await version(3, { fail: 'unready' }), '--deadline=1s');
 });
 
 test('Random values stay until --rerender, and the history says who applied what', async () => {

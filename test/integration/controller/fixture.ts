@@ -8,7 +8,13 @@ import type { AuditLog } from '../../controlplane/audit.ts';
 import type { Cluster } from '../../controlplane/cluster.ts';
 import { useAuditedCluster, useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import type { ControllerProcess } from '../../support/controllerProcess.ts';
-import { createRelease, patchRelease, releasesPath, waitForReady } from '../../support/releases.ts';
+import {
+  isApplied,
+  createRelease,
+  patchRelease,
+  releasesPath,
+  waitForReady,
+} from '../../support/releases.ts';
 import {
   type Flag,
   useController,
@@ -113,6 +119,11 @@ export class Releases {
   /** Waits until Ready has this reason for the current generation. */
   async ready(reason: string, name = NAME): Promise<Release> {
     return await waitForReady(this.cluster.api, { namespace: this.namespace, name }, reason);
+  }
+
+  /** Like `ready('Applied')`, for objects that never become healthy here, such as a claim that nothing binds. */
+  async applied(name = NAME): Promise<Release> {
+    return await this.until(isApplied, name);
   }
 
   /** Waits until the predicate is true for the Release. */

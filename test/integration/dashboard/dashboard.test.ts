@@ -147,7 +147,7 @@ test('The overview lists what needs somebody first, and finds Releases by name',
   await page.keyboard.press('/');
   await page.keyboard.type('calm');
   await page.getByRole('link', { name: `${namespace()}/calm` }).click();
-  await page.getByRole('heading', { name: 'Its object is applied. Health is not checked.' }).waitFor();
+  await page.getByRole('heading', { name: 'Its object is healthy.' }).waitFor();
 });
 
 test('Going back in the dialog makes the same change as the command that it shows', LONG_ONLY, async () => {

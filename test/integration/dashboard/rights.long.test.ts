@@ -80,7 +80,7 @@ test('With rights in one namespace, that namespace is shown, with a line that sa
   await page.getByText(`Only the namespace ${namespace()} is shown.`).waitFor();
   await page.getByText('You may not list fleets').waitFor();
   await page.getByRole('link', { name: `${namespace()}/shop` }).click();
-  await page.getByRole('heading', { name: 'Its object is applied. Health is not checked.' }).waitFor();
+  await page.getByRole('heading', { name: 'Its object is healthy.' }).waitFor();
 });
 
 /** Gives a new user these rules in the namespace, and opens the page of the Release. */

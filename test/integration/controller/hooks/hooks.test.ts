@@ -180,14 +180,14 @@ test('A postSync hook that fails is reported, and the applied objects are kept',
   expect(failed.status?.lastSuccessful?.renderRef).toBe(failed.status?.lastAttempted?.renderRef);
 });
 
-test('A hook that exceeds its timeout fails, and its pods are stopped', async () => {
+test('A test that exceeds its timeout fails, and its pods are stopped', async () => {
   await releases.create({
     source: { inline: configMapYaml('web') },
-    lifecycleHooks: { preSync: [hook('migrate', { delay: '10m' }, { timeout: '2s' })] },
+    lifecycleHooks: { postSync: [hook('smoke', { delay: '10m' }, { timeout: '2s' })] },
   });
   const failed = await releases.ready('HookFailed');
-  expect(hookNamed(failed, 'migrate').message).toBe('it did not finish within its timeout of 2s');
-  const { job = '' } = hookNamed(failed, 'migrate');
+  expect(hookNamed(failed, 'smoke').message).toBe('it did not finish within its timeout of 2s');
+  const { job = '' } = hookNamed(failed, 'smoke');
   await releases.cluster.api.waitForNamed(
     `/apis/batch/v1/namespaces/${releases.namespace}/jobs`,
     job,

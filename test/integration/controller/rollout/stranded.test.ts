@@ -4,7 +4,7 @@ import { timestamp } from '../../../../engine/status/conditions.ts';
 import { LONG_ONLY, someOf } from '../../../support/size.ts';
 import { configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, documents, resultOfSync, rolloutIs, useReleases } from '../fixture.ts';
-import { hookYaml } from '../hookObjects.ts';
+import { hookYaml, untilJobExists } from '../hookObjects.ts';
 
 const releases = useReleases();
 
@@ -58,7 +58,7 @@ async function install(policy: object) {
   await releases.until(rolloutIs('Succeeded'));
 }
 
-async function strand(bad: keyof typeof BAD, obstacle: Obstacle, policy: object = { stranded: 'RollBack' }) {
+async function strand(bad: keyof typeof BAD, obstacle: Obstacle, policy: object = {}) {
   await install(policy);
   await BAD[bad]();
   await releases.patch({ spec: OBSTACLES[obstacle] });
@@ -107,14 +107,15 @@ test.each(someOf(CASES, { short: 2, long: CASES.length }))(
   },
 );
 
-test('By default it stays, and the advice of the status takes it back', async () => {
-  await strand('is not ready', 'DryRunFailed', {});
+test('With stranded: Keep it fails and stays, until that setting is removed', async () => {
+  await strand('is not ready', 'DryRunFailed', { stranded: 'Keep' });
   await deadline('1ms');
   const stuck = await releases.ready('DryRunFailed');
   expect(await running()).toBe(2);
-  expect(condition(stuck, 'Ready')?.message).toContain('spec.failurePolicy.stranded: RollBack');
+  expect(condition(stuck, 'Ready')?.message).toContain('spec.failurePolicy.stranded is Keep');
+  await releases.event('Warning', 'RolloutFailed', 'stranded is Keep');
 
-  await releases.patch({ spec: { failurePolicy: { stranded: 'RollBack' } } });
+  await releases.patch({ spec: { failurePolicy: { stranded: null } } });
 
   await rolledBack();
   expect(await running()).toBe(1);
@@ -135,7 +136,9 @@ test.each(['RenderFailed', 'DryRunFailed'] as const)(
 
     await deadline('1ms');
 
-    await releases.until(({ status }) => status?.stranded === undefined && status?.probation === undefined);
+    await releases.until(
+      ({ status }) => status?.stranded?.state === 'Succeeded' && status.probation === undefined,
+    );
     expect(await running()).toBe(2);
   },
 );
@@ -202,27 +205,22 @@ test(
   },
 );
 
-test.each([
-  ['RenderFailed', 'a postSync hook failed'],
-  ['DryRunFailed', 'its postSync hooks have not passed'],
-] as const)('With %s, a healthy version goes back because %s', LONG_ONLY, async (obstacle, why) => {
-  await install({ stranded: 'RollBack', postSync: 'FailRollout' });
-  const fate = obstacle === 'RenderFailed' ? { delay: '1h' } : ({ fail: 'image-pull' } as const);
-  await releases.inline(documents(sourceOf(web(2)), hookYaml('check', 'postSync', fate)));
-  await releases.until(
-    (release) =>
-      release.status?.hooks?.[0]?.uid !== undefined && condition(release, 'Healthy')?.status === 'True',
-  );
-  await releases.patch({ spec: OBSTACLES[obstacle] });
-  await releases.ready(obstacle);
-  await deadline('1ms');
-  const held = await releases.ready(obstacle);
-  if (obstacle === 'RenderFailed') expect(condition(held, 'Healthy')?.status).toBe('Unknown');
-  // A new render ends a hook that cannot start. Without one, the rollback waits for it.
-  expect(await running()).toBe(obstacle === 'RenderFailed' ? 2 : 1);
+test.each(['RenderFailed', 'DryRunFailed'] as const)(
+  'With %s, a healthy version goes back if its test fails',
+  LONG_ONLY,
+  async (obstacle) => {
+    await install({});
+    await releases.inline(documents(sourceOf(web(2)), hookYaml('check', 'postSync', { delay: '1h' })));
+    await untilJobExists(releases, 'check');
+    await releases.patch({ spec: OBSTACLES[obstacle] });
+    await releases.ready(obstacle);
+    await deadline('1ms');
+    await releases.ready(obstacle);
+    expect(await running()).toBe(2);
 
-  await releases.cluster.kubectl('delete', 'jobs', '--all', '-n', releases.namespace);
+    await releases.cluster.kubectl('delete', 'jobs', '--all', '-n', releases.namespace);
 
-  expect((await rolledBack()).status?.stranded?.message).toContain(why);
-  expect(await running()).toBe(1);
-});
+    expect((await rolledBack()).status?.stranded?.message).toContain('a postSync hook failed');
+    expect(await running()).toBe(1);
+  },
+);

@@ -203,6 +203,20 @@ test('While the newest commit is refused, a resume begins no earlier one, and a 
   expect([await running(), (await releases.get()).status?.attempt]).toEqual([{ version: '1' }, undefined]);
 });
 
+test('A version whose key is revoked gets no further wave', LONG_ONLY, async () => {
+  const gate = sourceOf(deploymentIn({ wave: -1 }, 'gate', { fail: 'unready' }));
+  const { git } = await signing({ 'web.json': web('1'), 'gate.yaml': gate });
+  const gated = { healthAssessment: {}, syncPolicy: { defaultStrategy: 'waitForHealthy' } } as const;
+  await releases.create({ source: { git: { ...git, verify } }, ...gated });
+  await releases.ready('WaitingForWaveHealth');
+  await trust((await sshKey(await testFolder())).entries);
+  await refusedWith('its signer may no longer be trusted');
+  await releases.healPod();
+  await releases.until(({ status }) => status?.health?.progressing === 0);
+  await releases.requestSyncAndWait('again');
+  expect(await running()).toBeUndefined();
+});
+
 test(
   'The Fleet of a set takes no approval while its source is refused, and goes on afterwards',
   LONG_ONLY,

@@ -20,7 +20,7 @@ describe('A Release that is applied', () => {
     const wait = ['wait', '--for=condition=Ready', `release/${NAME}`, '-n', releases.namespace];
     expect(await releases.cluster.kubectl(...wait)).toContain('condition met');
     const shown = await releases.cluster.kubectl('get', 'rel', NAME, '-n', releases.namespace);
-    expect(shown).toMatch(/app +True +Applied +\d+s +Its object is applied\. Health is not checked\./);
+    expect(shown).toMatch(/app +True +Applied +\d+s +Its object is healthy\./);
   });
 
   test('has conditions for its current generation', async () => {
@@ -30,10 +30,10 @@ describe('A Release that is applied', () => {
       type: 'Ready',
       status: 'True',
       reason: 'Applied',
-      message: 'Its object is applied. Health is not checked.\n1 object in 1 wave applied',
+      message: 'Its object is healthy.\n1 object in 1 wave applied',
     });
     expect(condition(first, 'Applied')).toMatchObject({ status: 'True', reason: 'Applied' });
-    expect(condition(first, 'Healthy')).toMatchObject({ status: 'True', reason: 'NotAssessed' });
+    expect(condition(first, 'Healthy')).toMatchObject({ status: 'True', reason: 'AllHealthy' });
     expect(condition(first, 'RolloutSucceeded')).toBeUndefined();
     expect(first.status?.observedGeneration).toBe(1);
     const second = await apply('two');

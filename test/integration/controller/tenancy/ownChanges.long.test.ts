@@ -3,7 +3,7 @@ import { untilIdle } from '../../../bench/manyReleases.ts';
 import type { AuditEvent } from '../../../controlplane/audit.ts';
 import { useNamespace, useOwnCluster } from '../../../controlplane/fixture.ts';
 import { useOwnController } from '../../../support/useController.ts';
-import { reconciles, touch } from '../drift/reconcileRequests.ts';
+import { touch } from '../drift/reconcileRequests.ts';
 import { Releases } from '../fixture.ts';
 import { createTenant } from './tenantObjects.ts';
 
@@ -19,24 +19,18 @@ const isReview = ({ objectRef, impersonatedUser }: AuditEvent): boolean =>
   objectRef?.resource === 'selfsubjectaccessreviews' &&
   impersonatedUser?.username === `system:serviceaccount:${releases.namespace}:tenant`;
 
-// One test, because the deletion of an earlier Release would count as reconciles.
-test('Own applies need no review of rights, and health that is not assessed no reconcile', async () => {
+test('Own applies need no review of rights, but the health that others report does', async () => {
   await createTenant(releases, 'tenant', [{ apiGroups: [''], resources: ['services'], verbs: ['*'] }]);
   await releases.create({ source: { inline: SERVICE } });
-  await releases.ready('Applied');
+  await releases.applied();
   await untilIdle(releases.controller);
   expect((await cluster.audit.events()).filter(isReview)).toEqual([]);
 
-  const before = await reconciles(releases);
   const status = { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } };
   await cluster.kubectl(
     ...['patch', 'service', 'web', '-n', releases.namespace, '--subresource=status'],
     ...['--type=merge', '-p', JSON.stringify({ status })],
   );
   await cluster.audit.waitFor((event) => isReview(event) && event.stage === 'ResponseComplete');
-  await touch(releases, cluster.audit, 'again');
-  expect(await reconciles(releases)).toBe(before + 1);
-
-  await releases.patch({ spec: { healthAssessment: {} } });
   await releases.until((release) => release.status?.health?.healthy === 1);
 });

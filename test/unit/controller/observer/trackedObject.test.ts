@@ -353,15 +353,6 @@ test.each<[string, Observed, boolean]>([
   expect(object.isAsApplied).toBe(isAsApplied);
 });
 
-test('only a change of health may wait for the review of rights', () => {
-  const later = state({ version: 11, state: 'Degraded' });
-  expect(applied().differsOnlyInHealth(later)).toBe(true);
-  expect(new TrackedObject(IDENTITY).differsOnlyInHealth(later)).toBe(false);
-  const ending = { ...later, metadata: { ...later.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' } };
-  for (const urgent of [state({ version: 11, mark: 'edited' }), state({ version: 11, uid: 'u2' }), ending])
-    expect(applied().differsOnlyInHealth(urgent)).toBe(false);
-});
-
 describe('With stableFor', () => {
   function waiting(health?: ConstructorParameters<typeof TrackedObject>[1]): TrackedObject {
     const object = new TrackedObject(IDENTITY, health);

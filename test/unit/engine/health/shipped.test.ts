@@ -11,7 +11,7 @@ const statusOf = (state: string, lastHealthy: string | undefined, more = {}): ob
 });
 
 test.each([
-  ['without healthAssessment', undefined, {}, false],
+  ['without healthAssessment', undefined, {}, true],
   ['without a rollout', {}, {}, true],
   ['whose rollout was begun with them', {}, statusOf('Progressing', V1, { hasDefaultRules: true }), true],
   ['whose older rollout has succeeded', {}, statusOf('Succeeded', V2), true],

@@ -44,16 +44,25 @@ test('A syncFailed hook has a separate Job for each failure', () => {
 });
 
 test.each([
+  [{}, true, undefined],
+  [{ activeDeadlineSeconds: 9 }, true, 9],
+  [{}, false, 5],
+])('A migration with %j, required: %s, is only killed after %s s', (spec, isRequired, seconds) => {
+  const hook = hookOf('preSync', 'a', { spec, isRequired, timeoutMs: 5_000 });
+  expect(hookJob(hook, releaseWith(), 'a-1', OCCASION)['spec'].activeDeadlineSeconds).toBe(seconds);
+});
+
+test.each([
   [undefined, 5_000, 5],
   [undefined, 1_500, 2],
   [undefined, 1, 1],
   [3, 5_000, 3],
   [9, 5_000, 5],
 ])(
-  'With a deadline of %s and a timeout of %i ms, the deadline of the Job is %i s',
+  'With a deadline of %s and a timeout of %i ms, the deadline of a test is %i s',
   (activeDeadlineSeconds, timeoutMs, seconds) => {
     const spec = activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds };
-    const job = hookJob(hookOf('preSync', 'a', { spec, timeoutMs }), releaseWith(), 'a-1', OCCASION);
+    const job = hookJob(hookOf('postSync', 'a', { spec, timeoutMs }), releaseWith(), 'a-1', OCCASION);
     expect(job['spec']).toMatchObject({ activeDeadlineSeconds: seconds });
   },
 );

@@ -90,7 +90,8 @@ test.each([
   ],
   ['no longer exists', undefined, CLOCK, 'Failed', 'its Job was deleted before its result was seen'],
 ])('The state of a hook is correct if its Job %s', (_, job, clock, state, message) => {
-  expect(outcomeOf(job, clock)).toEqual({ state, message });
+  const isOverdue = (state === 'Failed' && _.endsWith('after the timeout')) || undefined;
+  expect(outcomeOf(job, clock)).toEqual({ state, message, isOverdue });
 });
 
 test.each([

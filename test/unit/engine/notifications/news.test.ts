@@ -122,12 +122,11 @@ test.each([
   ['WaitingForSync', [[], ['Failed'], []]],
   ['DryRunFailed', [['Failed'], ['Failed'], []]],
 ])('With %s, the failure of a stranded version is announced once', (reason, expected) => {
-  const spec = { ...release.spec, failurePolicy: { stranded: 'RollBack' as const } };
   let before: ReleaseStatus = {};
   const events = (['Progressing', 'RollingBack', 'RolledBack'] as const).map((state) => {
-    const stranded = { state, renderRef: digest('b'), revision: '', startedAt: '', since: '' };
+    const stranded = { state, renderRef: digest('b'), revision: '', startedAt: '' };
     const { status, news } = withNews(
-      { ...release, spec },
+      release,
       { ...before, ...statusOf('c', reason), stranded },
       new Date(0),
     );

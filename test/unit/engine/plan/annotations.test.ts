@@ -68,7 +68,7 @@ test.each([
   ['sync-timeout', '-1s'],
   ['delete-order', 'first'],
   ['purge-order', 'x'],
-  ['hook', 'presync'],
+  ['hook', 'SyncFail'],
   ['update-policy', 'Replace'],
   ['adoption-policy', 'yes'],
   ['health', 'ignored'],
@@ -97,4 +97,8 @@ test('The default strategy comes from the Release, or otherwise depends on apply
   expect(defaultStrategyOf([plain], undefined)).toBe('waitForApplied');
   expect(defaultStrategyOf([plain, ordered], undefined)).toBe('waitForHealthy');
   expect(defaultStrategyOf([ordered], 'waitForApplied')).toBe('waitForApplied');
+});
+
+test.each(['PreSync', 'presync', 'PRESYNC'])('The hook %s runs before the sync', (value) => {
+  expect(read({ hook: value })).toMatchObject({ values: { hook: 'preSync' }, invalid: [] });
 });

@@ -12,7 +12,7 @@ test.each([
   { appliedAt: 10, now: 39, lastHealthy: 'old', reason: 'Progressing' },
   { appliedAt: 10, now: 40, lastHealthy: 'old', reason: 'AllHealthy' },
   { appliedAt: 10, now: 11, lastHealthy: 'new', reason: 'AllHealthy' },
-  { appliedAt: 50, now: 60, lastHealthy: 'old', reason: 'AllHealthy' },
+  { appliedAt: 50, now: 60, lastHealthy: 'old', reason: 'Progressing' },
 ])('With stableFor 30s and a deadline of 60s: %j', ({ appliedAt, now, lastHealthy, reason }) => {
   const release = {
     spec: { healthAssessment: { stableFor: '30s', deadline: '60s' }, failurePolicy: {} },

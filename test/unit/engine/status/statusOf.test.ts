@@ -70,7 +70,6 @@ describe('While the cluster does not answer', () => {
     ['AllHealthy', 'AssessmentUnknown', well],
     ['Degraded', 'Degraded', ill('Degraded', { degraded: 1 })],
     ['AssessmentUnknown', 'AssessmentUnknown', ill('AssessmentUnknown', { unknown: 1 })],
-    ['NotAssessed', 'NotAssessed', 'NotAssessed'],
   ] as const)('Healthy goes from %s to %s, and a Fleet goes by what was last known', (_, reason, health) => {
     const before = after(undefined, { render: RENDER, health });
     const during = after(before, { stop });

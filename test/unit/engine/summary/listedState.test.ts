@@ -43,14 +43,12 @@ describe('The sentence about a Release', () => {
     });
   });
 
-  it('says so if health is not checked', () => {
-    const unchecked = release({ healthAssessment: undefined }, { inventory: { entries: 12, shards: 1 } });
-    const summary = 'All 12 objects are applied. Health is not checked.';
-    expect(summaryOf(unchecked, 'Applied')).toBe(summary);
-    expect(listedStateOf(unchecked, { reason: 'Applied', message: summary })).toMatchObject({
-      state: 'Applied',
-      summary,
-    });
+  it('does not call it healthy if an earlier release has not checked that', () => {
+    const unchecked = release(
+      {},
+      { conditions: [{ type: 'Healthy', status: 'True', reason: 'NotAssessed' }] },
+    );
+    expect(listedStateOf(unchecked, { reason: 'Applied', message: '' }).state).toBe('Applied');
   });
 
   it('says that a rollout has failed, although its objects may still become healthy', () => {

@@ -20,7 +20,7 @@ function releaseWith(
   const taken = pin && { renderRef: pin.renderRef, history: pin.number };
   return {
     metadata: { name: 'shop', namespace: 'apps', annotations: pin && { [ROLLBACK_PIN]: String(pin.number) } },
-    spec: { pin: pin && { renderRef: pin.renderRef } },
+    spec: { healthAssessment: {}, pin: pin && { renderRef: pin.renderRef } },
     status: { history: history.toReversed(), pin: taken, ...status },
   } as unknown as Release;
 }
@@ -65,6 +65,17 @@ test.each<[string, Release, object]>([
   ],
 ])('Without --to, a rollback %s', (_, release, target) => {
   expect(rollbackTargetOf(release)).toEqual(target);
+});
+
+test('Without healthAssessment, a rollback does not trust lastHealthy', () => {
+  const release = releaseWith(['a', 'b?', 'c?'], { lastHealthy: record('c'), ...REJECTED });
+  expect(rollbackTargetOf({ ...release, spec: {} })).toEqual({ to: { number: 1 } });
+});
+
+test('A rollback chooses no version whose health an earlier release has never assessed', () => {
+  const conditions = [{ type: 'Healthy', status: 'True', reason: 'NotAssessed' }];
+  const release = releaseWith(['a', 'b'], { lastHealthy: record('b'), conditions });
+  expect(() => rollbackTargetOf({ ...release, spec: {} })).toThrow('has no healthy version before');
 });
 
 test.each([

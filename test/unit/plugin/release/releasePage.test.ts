@@ -148,14 +148,16 @@ describe('the page of a Release', () => {
     ]);
   });
 
-  it('marks a healthy render whose health was not assessed', () => {
+  it('shows no healthy render whose health was not assessed', () => {
+    const record = { renderRef: digest('d'), revision: digest('e') };
     const healthy = (reason: ConditionReason) =>
       release({
         conditions: [condition('Healthy', 'True', reason, '')],
-        lastHealthy: { renderRef: digest('d'), revision: digest('e'), at: before(10) },
+        lastHealthy: { ...record, at: before(10) },
+        history: [{ ...record, number: 1, appliedAt: before(10) }],
       });
     const line = 'Render      healthy  sha256:dddddddddddd, 10s ago';
-    expect(page(healthy('NotAssessed'))).toContain(`${line} (not assessed)`);
+    expect(page(healthy('NotAssessed'))).not.toContain(line);
     expect(page(healthy('AllHealthy'))).toContain(line);
   });
 

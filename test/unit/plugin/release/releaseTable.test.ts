@@ -16,9 +16,10 @@ const applied = release({
   conditions: [
     condition('Ready', 'True', 'Applied', '3 objects in 1 wave applied'),
     condition('Applied', 'True', 'Applied'),
-    condition('Healthy', 'True', 'NotAssessed'),
+    condition('Healthy', 'True', 'AllHealthy'),
   ],
-  source: { revision: digest('b'), fetchedAt: '2026-03-01T11:00:00Z' },
+  lastSuccessful: { renderRef: digest('a'), revision: digest('b'), at: '2026-03-01T11:00:00Z' },
+  lastAttempted: { renderRef: digest('c'), revision: digest('d'), at: '2026-03-01T11:30:00Z' },
   inventory: { entries: 3, shards: 1 },
 });
 

@@ -233,8 +233,8 @@ it.each(['DryRunFailed', 'RenderFailed'] as const)(
       state: 'Progressing',
       status: { conditions: [condition('Ready', 'False', reason)] },
     });
-    const stranded = { ...base.status?.rollout, revision: '', since: '' };
-    const spec = { ...base.spec, failurePolicy: { rollback: 'OnReleaseFailure', stranded: 'RollBack' } };
+    const stranded = { ...base.status?.rollout, revision: '' };
+    const spec = { ...base.spec, failurePolicy: { rollback: 'OnReleaseFailure' } };
     const shown = rolloutFields({ ...base, spec, status: { ...base.status, stranded } } as never, page).join(
       '\n',
     );

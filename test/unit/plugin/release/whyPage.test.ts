@@ -149,7 +149,7 @@ describe('release why', () => {
   });
 
   it.each<[ConditionReason, 'True' | 'False', RegExp]>([
-    ['Applied', 'True', /^Release podinfo in apps: Applied \(Applied, for 2m10s\) a message$/],
+    ['Applied', 'True', /^Release podinfo in apps: Healthy \(Applied, for 2m10s\) a message$/],
     ['SourceFailed', 'False', /: Failed \(SourceFailed, for 2m10s\).*What to do.*Fix the source/],
     ['WaitingForSync', 'False', /kubectl convoy release sync podinfo -n apps --wait/],
     ['Suspended', 'False', /Suspended, for 2m10s.*release resume podinfo/],

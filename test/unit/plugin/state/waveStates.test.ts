@@ -121,12 +121,12 @@ describe('waveStates', () => {
     expect(states(assessed({ waves: waves.map((number) => applied(number)) }), entries)).toEqual(expected);
   });
 
-  it('shows no gates if health is not assessed', () => {
+  it('shows health, but no gates, without healthAssessment', () => {
     const of = release({ lastAttempted: ATTEMPT, waves: [applied(0), applied(1)] });
     const waves = waveStates(of, [entry(), entry({ wave: 1, ...unlimited })], NOW);
     expect(waves.map(({ progress, gate, healthy: number }) => [progress.phase, gate, number])).toEqual([
-      ['done', undefined, undefined],
-      ['done', undefined, undefined],
+      ['applied', undefined, 0],
+      ['applied', undefined, 0],
     ]);
   });
 

@@ -1,0 +1,166 @@
+// What the shortest Release says about a version, and what becomes of a version whose successor cannot start.
+import { expect, test } from 'vitest';
+import { withSession } from '../../../../client/session/session.ts';
+import { turningRedLines } from '../../../../plugin/doctor/turningRed.ts';
+import { configMapYaml, readyMessage } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
+import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
+import { ends } from '../../apply/fixture.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
+import { condition, documents, rolloutIs, useReleases } from '../fixture.ts';
+import { hook, hookStates, hookYaml, jobs, untilHook } from '../hookObjects.ts';
+
+const releases = useReleases();
+const convoy = useConvoy(releases.cluster);
+const run = (code, ...words) => ends(code, convoy([...words, 'app', '-n', releases.namespace]));
+
+const UNREADY = { fail: 'unready' };
+const web = (version, fate = {}, name = 'web') =>
+  deploymentIn({ wave: 0 }, name, { delay: `${version}ms`, ...fate });
+const GATED = configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'gated');
+const TYPO = 'kind: [';
+const BACK = { healthAssessment: { deadline: '10m' }, failurePolicy: { rollback: 'OnReleaseFailure' } };
+const deployment = (name) => releases.find(`deployments/${name}`, '/apis/apps/v1');
+const untilStranded = (isSo) => releases.until(({ status }) => isSo(status?.stranded ?? {}));
+
+async function install(spec = {}) {
+  await releases.create({ source: { inline: sourceOf(web(1)) }, ...spec });
+  return (await releases.ready('Applied')).status.lastSuccessful.renderRef;
+}
+
+test('Without healthAssessment no wave waits, but Ready, other Releases and rollback go by health', async () => {
+  const good = await install();
+  for (const version of [2, 3]) {
+    await releases.inline(sourceOf(web(version, UNREADY), GATED));
+    await releases.until(({ status }) => status.history.length === version);
+  }
+  const { status } = await releases.ready('Progressing');
+  expect(status.lastHealthy.renderRef).toBe(status.lastAttempted.renderRef);
+  expect(await releases.find('configmaps/gated')).toBeDefined();
+  const syncPolicy = { dependsOn: [{ name: 'app' }] };
+  await releases.create({ source: { inline: configMapYaml('later') }, syncPolicy }, { name: 'later' });
+  await releases.ready('WaitingForDependency', 'later');
+
+  await run(0, 'rollback');
+
+  expect((await releases.ready('Pinned')).status.pin.renderRef).toBe(good);
+  await releases.ready('Applied', 'later');
+});
+
+test('A test waits for the new pods and says so, and a version that fails it is rolled back', async () => {
+  const good = await install(BACK);
+  await releases.inline(
+    documents(sourceOf(web(2, UNREADY)), hookYaml('smoke', 'postSync', { fail: 'exit' })),
+  );
+  await releases.until((release) => readyMessage(release).includes('postSyncAfter: Applied'));
+  expect(await jobs(releases)).toEqual([]);
+
+  await releases.healPod();
+
+  const { status } = await releases.ready('RolledBack');
+  expect(status.lastHealthy.renderRef).toBe(good);
+  expect(status.history[0].unproven).toBe(true);
+});
+
+test(
+  'A rollout that misses its deadline before its hook has started names the setting',
+  LONG_ONLY,
+  async () => {
+    await install(BACK);
+    await releases.inline(documents(sourceOf(web(2, UNREADY)), hookYaml('schema', 'postSync')));
+    await releases.until((release) => readyMessage(release).includes('postSyncAfter: Applied'));
+    await releases.patch({ spec: { healthAssessment: { deadline: '1ms' } } });
+    const { status } = await releases.until(rolloutIs('RolledBack'));
+    expect(status.rollout.message).toContain('postSyncAfter: Applied');
+  },
+);
+
+/** Version 2 waits at a gate when the source stops rendering. Then its pod becomes ready. */
+async function strandAtGate(fate) {
+  await install({ healthAssessment: {} });
+  await releases.inline(documents(sourceOf(web(2, UNREADY), GATED), hookYaml('smoke', 'postSync', fate)));
+  await releases.ready('WaitingForWaveHealth');
+  await releases.inline(TYPO);
+  await releases.ready('RenderFailed');
+  await releases.healPod();
+}
+
+test('Behind a typo, a version finishes its waves, and the commands and events show its failed test', async () => {
+  await strandAtGate({ fail: 'exit' });
+
+  const failed = await untilStranded(({ state }) => state === 'Failed');
+
+  expect(await releases.find('configmaps/gated')).toBeDefined();
+  expect(condition(failed, 'Ready')).toMatchObject({
+    reason: 'RenderFailed',
+    message: expect.stringMatching(/the version before .*postSync hook smoke failed/),
+  });
+  await releases.event('Warning', 'HookFailed', 'postSync hook smoke failed');
+  for (const command of ['status', 'why'])
+    expect((await convoy(['release', command, 'app', '-n', releases.namespace])).stdout).toMatch(
+      /Hooks of the version before .*\n.*\nsmoke +postSync +Failed/,
+    );
+});
+
+test('A deletion stops the hook of such a version', LONG_ONLY, async () => {
+  await strandAtGate({ delay: '1h' });
+  await untilStranded(({ hooks }) => hooks?.[0].uid !== undefined);
+  await releases.deleteAndWait();
+  await expect.poll(() => jobs(releases)).toEqual([]);
+});
+
+test('Its test does not start beside the migration of the next version', LONG_ONLY, async () => {
+  await install();
+  await releases.inline(documents(sourceOf(web(2, UNREADY)), hookYaml('smoke', 'postSync')));
+  await releases.until(({ status }) => status.history.length === 2);
+  const lifecycleHooks = { preSync: [hook('migrate', { delay: '1h' }, { timeout: '1s' })] };
+  await releases.patch({ spec: { source: { inline: sourceOf(web(3)) }, lifecycleHooks } });
+  await untilHook(releases, 'migrate', 'Failed');
+  await releases.healPod();
+  await untilStranded(({ hooks }) => hooks?.[0].message?.includes('still at work'));
+
+  await releases.cluster.kubectl('delete', 'jobs', '--all', '-n', releases.namespace);
+
+  const passed = await untilStranded(({ state }) => state === 'Succeeded');
+  expect(passed.status.history[0].unproven).toBeUndefined();
+  expect(hookStates(passed)).toEqual(['preSync migrate Failed']);
+});
+
+test('A renamed workload is pruned when its successor is healthy', async () => {
+  await install({ syncPolicy: { prune: { orphaned: true } } });
+  await releases.inline(sourceOf(web(2, UNREADY, 'renamed')));
+  await releases.until(({ status }) => status.history.length === 2);
+  expect((await deployment('web')).metadata.deletionTimestamp).toBeUndefined();
+  await releases.healPod();
+  await expect.poll(() => deployment('web')).toBeUndefined();
+});
+
+test('A hook with an unknown phase rejects the version, and one in another case runs', async () => {
+  await install();
+  await releases.inline(documents(sourceOf(web(2)), hookYaml('migrate', 'SyncFail')));
+  expect(readyMessage(await releases.ready('RenderFailed'))).toContain('allowed is preSync');
+  await releases.inline(documents(sourceOf(web(2)), hookYaml('migrate', 'PreSync')));
+  expect(hookStates(await releases.ready('Applied'))).toEqual(['preSync migrate Succeeded']);
+});
+
+test('sync --wait fails behind a closed gate when the rollout has failed', LONG_ONLY, async () => {
+  const inline = sourceOf(web(1, UNREADY), GATED);
+  await releases.create({ source: { inline }, ...BACK, healthAssessment: { deadline: '1s' } });
+  expect(await run(1, 'release', 'sync', '--wait')).toContain('RolloutFailed');
+});
+
+test('An upgrade lists a Release that was never assessed, with its unhealthy object', async () => {
+  await releases.create({ source: { inline: sourceOf(web(1, UNREADY), GATED) } });
+  await releases.ready('Progressing');
+  const release = await releases.until(({ status }) => status.lastSuccessful !== undefined);
+  const conditions = [{ type: 'Healthy', status: 'True', reason: 'NotAssessed' }];
+  const old = { ...release, status: { ...release.status, conditions } };
+  const flags = { kubeconfig: releases.cluster.kubeconfigPath };
+
+  const lines = await withSession(flags, {}, (session) => turningRedLines(session, [release, old]));
+
+  expect(lines.slice(1, -1)).toEqual([
+    `  the Release app in ${releases.namespace} will not be ready once its health is assessed`,
+    expect.stringMatching(/^ {4}apps\/Deployment web in \S+: Progressing: /),
+  ]);
+});
