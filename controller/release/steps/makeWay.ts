@@ -20,7 +20,8 @@ import { loadEarlier } from '../rendering/render.ts';
  * Records the version if it has passed by now, so that a rollback returns to it, and ends its hooks.
  * @throws Halt while a hook of it may finish
  */
-export async function makeWay({ run: wanted, current, attempt, jobs }: Rolling): Promise<void> {
+export async function makeWay(rolling: Rolling): Promise<void> {
+  const { run: wanted, current, attempt, jobs } = rolling;
   const { stranded } = wanted.stored.release.status ?? {};
   if (stranded === undefined || isAtRest(stranded) || current.next !== undefined) return;
   const run = strandedRun(wanted, stranded);
@@ -36,6 +37,7 @@ export async function makeWay({ run: wanted, current, attempt, jobs }: Rolling):
   if (isOpen && version !== undefined && hooks.verdict === undefined)
     await proveIfHealthy(run, version, jobs);
   await hooks.makeWay({ isForced: attempt?.request?.force === true });
+  if (current.purpose === 'Sync') rolling.hooks.refuseOutdated();
 }
 
 async function proveIfHealthy(run: ReleaseRun, version: CurrentRender, jobs: Rolling['jobs']): Promise<void> {

@@ -20,11 +20,16 @@ export function podOf({ hasClaim = true } = {}) {
   };
 }
 
-/** Nothing binds its claim, so its pod stays pending. */
+/** Nothing binds its claim, so its pod stays pending, and its health does not count. */
 export function workloadOf(kind = 'Deployment', more: object = {}, pod: object = podOf()) {
   const labels = { app: 'db' };
   const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod }, ...more };
-  return { apiVersion: 'apps/v1', kind, metadata: { name: 'db' }, spec };
+  return {
+    apiVersion: 'apps/v1',
+    kind,
+    metadata: { name: 'db', annotations: { 'convoy.kumodo.io/health': 'ignore' } },
+    spec,
+  };
 }
 
 /** Its claim is `data-db-0`. */

@@ -4,6 +4,7 @@ import { createChart, hookJob, ROUND, setRound } from '../../../sources/chart.ts
 import { configMapYaml } from '../../../support/releases.ts';
 import { condition, documents, useReleases } from '../fixture.ts';
 import { hook, hookNamed, hookStates, podsOf, untilJobExists } from '../hookObjects.ts';
+import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 
 const releases = useReleases();
 
@@ -34,6 +35,27 @@ test.each([
   expect(hookStates(await releases.ready('Applied'))).toEqual(hooks);
 });
 
+test('An install that finishes while the next values wait is not done again by them', async () => {
+  const gate = deploymentIn({ wave: -1 }, 'gate', { fail: 'unready' });
+  const hooks = [
+    hookJob('init', 'pre-install'),
+    hookJob('seed', 'post-install'),
+    hookJob('migrate', 'pre-upgrade'),
+  ];
+  const gated = { healthAssessment: {}, syncPolicy: { defaultStrategy: 'waitForHealthy' } } as const;
+  await createChart(releases, documents(ROUND, sourceOf(gate), ...hooks), gated);
+  await releases.ready('WaitingForWaveHealth');
+  const syncPolicy = { dependsOn: [{ name: 'missing' }] };
+  await releases.patch({ spec: { content: { helm: { values: { round: 2 } } }, syncPolicy } });
+  await releases.ready('WaitingForDependency');
+  await releases.healPod();
+  await releases.until(({ status }) => status?.stranded?.state === 'Succeeded');
+
+  await releases.patch({ spec: { syncPolicy: { dependsOn: null } } });
+
+  expect(hookStates(await releases.ready('Applied'))).toEqual(['preSync migrate Succeeded']);
+});
+
 test.each([
   ['hookTimeout', { hookTimeout: '6s' }, ''],
   ['sync-timeout', {}, 'convoy.kumodo.io/sync-timeout: 6s'],
@@ -46,7 +68,7 @@ test.each([
   expect(hookStates(await releases.ready('Applied'))).toEqual(['preSync migrate-2 Succeeded']);
 });
 
-test('A hook that outlasts its timeout is only replaced when its pod is gone', async () => {
+test('A hook that outlasts its timeout is only replaced by force, and when its pod is gone', async () => {
   const job = hookJob('migrate', 'pre-install').replace(
     'metadata: {annotations: {',
     'metadata: {annotations: { {{ if eq (int .Values.round) 1 }}convoy.kumodo.io/test-delay: 1h{{ end }}',
@@ -58,13 +80,15 @@ test('A hook that outlasts its timeout is only replaced when its pod is gone', a
   const { name } = (await api.waitFor(`/api/v1/namespaces/${releases.namespace}/pods`, () => true)).metadata;
   await patch(`pod/${name}`, { metadata: { finalizers: ['example.com/slow'] } });
   await releases.patch({ spec: { content: { helm: { values: { round: 2 }, hookTimeout: '1h' } } } });
+  await untilAwaited();
+  await releases.requestSync('now', { force: true });
   await releases.until(
-    ({ status }) => status?.observedGeneration === 2 && status.hooks?.[0]?.message !== undefined,
+    ({ status }) => status?.hookSync?.request === 'now' && status.hooks?.[0]?.message !== undefined,
   );
   expect(await podsOf(releases, 'migrate')).toEqual([name]);
   await patch(`pod/${name}`, { metadata: { finalizers: null } });
   await releases.ready('Applied');
-  expect(hookNamed(failed, 'migrate').message).toContain('it was not stopped');
+  expect(condition(failed, 'Ready')?.message).toContain('it was not stopped');
 });
 
 test('A hook gets corrected settings that only it has used, and those of a running version stay', async () => {

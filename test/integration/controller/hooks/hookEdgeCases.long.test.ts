@@ -163,7 +163,11 @@ test('A running hook is stopped and reported when its render is rolled back', LO
   await releases.patch({
     spec: {
       source: { inline: sourceOf(deploymentIn({ wave: 0 }, 'store', { fail: 'crash' })) },
-      lifecycleHooks: { postSync: [hook('smoke', { delay: '10m' })], syncFailed: [hook('alarm')] },
+      lifecycleHooks: {
+        postSync: [hook('smoke', { delay: '10m' })],
+        postSyncAfter: 'Applied',
+        syncFailed: [hook('alarm')],
+      },
     },
   });
   const { job = '' } = hookNamed(await untilJobExists(releases, 'smoke'), 'smoke');

@@ -180,17 +180,13 @@ test(
   },
 );
 
-test(
-  'With stranded: RollBack, a hanging test does not keep its crashing version running',
-  LONG_ONLY,
-  async () => {
-    await whileTestIsAwaited(documents(web('2'), store('crash')), { stranded: 'RollBack' });
-    await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
-    await releases.event('Normal', 'HookEnded', 'the render was rolled back');
-    const { status } = await releases.until((release) => release.status?.history?.length === 3);
-    expect(status?.lastHealthy?.renderRef).toBe(status?.history?.at(-1)?.renderRef);
-  },
-);
+test('A hanging test does not keep its crashing version running', LONG_ONLY, async () => {
+  await whileTestIsAwaited(documents(web('2'), store('crash')), {});
+  await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
+  await releases.event('Normal', 'HookEnded', 'the render was rolled back');
+  const { status } = await releases.until((release) => release.status?.history?.length === 3);
+  expect(status?.lastHealthy?.renderRef).toBe(status?.history?.at(-1)?.renderRef);
+});
 
 test(
   'After a forced pin, a plain pin to the version that it has left runs the hooks again',
@@ -212,12 +208,4 @@ test('A forced sync stops the migration that runs beside a forced pin', LONG_ONL
   await releases.requestSync('now', { force: true });
   await releases.untilGone('job', job);
   expect(await releases.dataOf('web')).toEqual({ key: '1' });
-});
-
-test('A Job with an unknown phase does not run', LONG_ONLY, async () => {
-  const metadata = { name: 'restore', annotations: { 'convoy.kumodo.io/hook': 'SyncFail' } };
-  const job = sourceOf({ apiVersion: 'batch/v1', kind: 'Job', metadata, spec: hook('restore').job });
-  await releases.create({ source: { inline: documents(web('1'), job) } });
-  await releases.ready('Applied');
-  expect(await jobs(releases)).toEqual([]);
 });

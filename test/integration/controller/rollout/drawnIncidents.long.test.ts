@@ -23,7 +23,7 @@ test.each(INCIDENTS)('After %s and %j, a good version runs at the deadline', asy
   await releases.create({
     source: { inline: incident.version() },
     healthAssessment: { deadline: '10m' },
-    failurePolicy: { rollback: 'OnReleaseFailure', stranded: 'RollBack' },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
     syncPolicy: { prune: { orphaned: true } },
   });
   await releases.ready('Applied');

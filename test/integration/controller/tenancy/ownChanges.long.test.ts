@@ -3,11 +3,9 @@ import { untilIdle } from '../../../bench/manyReleases.ts';
 import type { AuditEvent } from '../../../controlplane/audit.ts';
 import { useNamespace, useOwnCluster } from '../../../controlplane/fixture.ts';
 import { useOwnController } from '../../../support/useController.ts';
-import { touch } from '../drift/reconcileRequests.ts';
 import { Releases } from '../fixture.ts';
 import { createTenant } from './tenantObjects.ts';
 
-// Releases that earlier files have left would count as reconciles.
 const cluster = useOwnCluster();
 const controller = useOwnController(cluster, ['--default-service-account=tenant']);
 const releases = new Releases(cluster, useNamespace(cluster), controller);
