@@ -9,7 +9,7 @@ import { createNamespace, useOwnCluster } from '../controlplane/fixture.ts';
 import { condition, Releases } from '../integration/controller/fixture.ts';
 import { useConvoy } from '../integration/plugin/plugin.ts';
 import { FileServer } from '../sources/fileServer.ts';
-import { releasesPath } from '../support/releases.ts';
+import { isApplied, releasesPath } from '../support/releases.ts';
 import { useOwnController } from '../support/useController.ts';
 import { ALLOCATED, differences, differing, fieldsOf } from './fields.ts';
 import { chartsIn, type GivenChart } from './folder.ts';
@@ -69,7 +69,7 @@ test.for(chartsIn(process.env['CONVOY_TEST_CHARTS'] ?? ''))('$name agrees with h
 
   await releases.patch({ spec: { suspend: false } });
   const release = await releases.until(hasEnded);
-  expect(condition(release, 'Ready')?.reason, condition(release, 'Ready')?.message).toBe('Applied');
+  expect(isApplied(release), condition(release, 'Ready')?.message).toBe(true);
   const before = await live();
   const isRandom = (name: string) => random.has(name) || ALLOCATED.test(name);
   const withoutHooks = (some: KubeObject[]) => fieldsOf(some.map(outlineIfHook));
@@ -97,7 +97,11 @@ async function specOf({ valuesFile }: GivenChart, archive: Buffer, releases: Rel
     source: { http: { url: `${server.url}/chart.tgz` } },
     content: {
       type: 'helm',
-      helm: { valuesFrom: [{ kind: 'ConfigMap', name: 'values' }], deleteHooks: true },
+      helm: {
+        valuesFrom: [{ kind: 'ConfigMap', name: 'values' }],
+        deleteHooks: true,
+        postHooksAfter: 'Applied',
+      },
     },
     syncPolicy: { prune: { orphaned: true, grace: '0s' } },
   };
@@ -145,6 +149,6 @@ function hasEnded(release: Release): boolean {
   const { reason = '' } = condition(release, 'Ready') ?? {};
   return (
     release.status?.observedGeneration === release.metadata.generation &&
-    /^Applied$|Failed|Error|Conflict|Denied|Invalid/.test(reason)
+    (isApplied(release) || /Failed|Error|Conflict|Denied|Invalid/.test(reason))
   );
 }

@@ -22,7 +22,7 @@ import { InventoryStore } from '../../store/inventory.ts';
 import { moveRenders } from './restoredRenders.ts';
 import { isRestoredByVelero } from '../../../engine/objects/installed.ts';
 import { hasBegun } from '../../../engine/status/arrival.ts';
-import { markedHistory } from '../../../engine/status/legacy/statusOfFormat7.ts';
+import { assessedHistory } from '../../../engine/status/legacy/statusOfFormat7.ts';
 
 // A Release continues from the records of its name, although its UID is new or its status is gone
 // (docs/operation/backup-contents.md, "What Convoy remembers").
@@ -204,7 +204,7 @@ async function withStatus(services: Services, release: Release, status: ReleaseS
     'arrival',
   );
   // A checkpoint has no conditions that would say whether an earlier release has assessed health.
-  const history = status.history && [...markedHistory(status, release.spec.healthAssessment !== undefined)];
+  const history = status.history && [...assessedHistory(status, release.spec.healthAssessment !== undefined)];
   await stored.write({ ...waiting, ...withOutputs(status, outputs), ...(history && { history }) });
   const message = 'the status was rebuilt from the inventory';
   if (stored.release !== release)

@@ -6,19 +6,14 @@ import { conditionOf } from '../conditions.ts';
 
 export const STATUS_FORMAT = 8;
 
-/** The history, with `unproven` on each version that is not known to have passed. */
-export function markedHistory(
-  { format, history = [], lastHealthy, conditions }: ReleaseStatus,
+/** The history, in which a version that an earlier release has never assessed is `unproven`. */
+export function assessedHistory(
+  { format, history = [], conditions }: ReleaseStatus,
   wasAssessed = conditionOf(conditions, 'Healthy')?.reason !== 'NotAssessed',
 ): readonly HistoryEntry[] {
-  if (format !== undefined || lastHealthy === undefined) return history;
-  // Before format 7, no entry had the field. Those after `lastHealthy` would have replaced it if they had been healthy.
-  const healthy = history.findIndex(({ renderRef }) => renderRef === lastHealthy.renderRef);
-  const isLater = ({ appliedAt }: HistoryEntry, index: number): boolean =>
-    healthy === -1 ? appliedAt > lastHealthy.at : index < healthy;
-  return history.map((entry, index) =>
-    !wasAssessed || isLater(entry, index) ? { ...entry, unproven: true } : entry,
-  );
+  return format !== undefined || wasAssessed
+    ? history
+    : history.map((entry) => ({ ...entry, unproven: true }));
 }
 
 /** Converts a status, so that the new rules neither trust nor move what an earlier release has left. */
@@ -28,7 +23,7 @@ export function withVerdicts({ spec, status = {} }: Release): ReleaseStatus {
   const hasFailedTest = hooks.some(({ phase, state }) => phase === 'postSync' && state === 'Failed');
   const isAdvisory = hasFailedTest && isOpenWithHooksIgnored(status, spec.failurePolicy);
   const sync = hookSync && isAdvisory ? { ...hookSync, isAdvisory } : hookSync;
-  const marked = defined({ ...status, history: history && [...markedHistory(status)], hookSync: sync });
+  const marked = defined({ ...status, history: history && [...assessedHistory(status)], hookSync: sync });
   return spec.failurePolicy?.stranded === 'RollBack' ? goingOn(marked) : atRest(marked);
 }
 

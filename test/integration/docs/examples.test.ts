@@ -94,7 +94,7 @@ test('Staging before production', async ({ task }) => {
 
 test('Protected data', async ({ task }) => {
   await apply(task.name);
-  await releases.ready('Applied', 'shop');
+  await releases.applied('shop');
   await releases.patch({ spec: { source: { inline: configMapYaml('other') } } }, 'shop');
   await releases.untilPruneWaits('uploads', 'shop');
   expect(await convoy(['release', 'prune', 'shop', '-n', releases.namespace])).toMatchObject({ code: 0 });

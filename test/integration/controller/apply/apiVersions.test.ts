@@ -54,11 +54,11 @@ function event(group: '' | 'events.k8s.io'): object {
 
 test('A change of the API version updates the same object and prunes nothing', async () => {
   await releases.create({ source: { inline: sourceOf(hpa('v1')) }, ...PRUNE });
-  await releases.ready('Applied');
+  await releases.applied();
   const path = 'horizontalpodautoscalers/web';
   const before = await releases.find(path, '/apis/autoscaling/v2');
   await releases.inline(sourceOf(hpa('v2')));
-  const { status } = await releases.ready('Applied');
+  const { status } = await releases.applied();
   const after = await releases.find(path, '/apis/autoscaling/v2');
   expect(after?.metadata.uid).toBe(before?.metadata.uid);
   expect(after?.['spec']).toEqual(before?.['spec']);

@@ -23,7 +23,7 @@ const sealed = (value: string, annotations: Annotations = RECREATE, more: object
 
 async function create(...objects: object[]): Promise<void> {
   await releases.create({ source: { inline: sourceOf(...objects) } });
-  await releases.ready('Applied');
+  await releases.applied();
 }
 
 async function change(...objects: object[]): Promise<void> {
@@ -150,7 +150,7 @@ test.for([
     const last = await releases.cluster.api.waitForNamed(path('pods'), 'db-2', () => true);
     for (const image of ['db:1', 'db:2']) {
       await change(statefulSet('b', image));
-      await releases.ready('Applied');
+      await releases.applied();
       const live = await releases.find('statefulsets/db', '/apis/apps/v1');
       expect(live?.['spec']).toMatchObject({ serviceName: 'b', replicas: 3 });
     }
@@ -191,7 +191,7 @@ test('A StatefulSet is recreated without its pods, and keeps its claims', async 
   const first = await releases.find('statefulsets/db', '/apis/apps/v1');
 
   await change(statefulSet('2Gi'));
-  await releases.ready('Applied');
+  await releases.applied();
   const second = await releases.find('statefulsets/db', '/apis/apps/v1');
   expect(uidOf(second)).not.toBe(uidOf(first));
   const adopted = await releases.cluster.api.waitForNamed(path('pods'), 'db-0', ({ metadata }) =>
@@ -314,7 +314,7 @@ describe('A finished Pod with Recreate', () => {
   ] as const)('%s', async ([, images, runsAgain]) => {
     const before = await finished();
     await change(pod(images, { round: 'two' }));
-    await releases.ready('Applied');
+    await releases.applied();
     expect(uidOf(await releases.find('pods/migrate')) !== before).toBe(runsAgain);
   });
 
@@ -322,7 +322,7 @@ describe('A finished Pod with Recreate', () => {
     const before = await finished();
     await fillQuota();
     await change(pod({ ...FIRST, main: 'main:2' }));
-    await releases.ready('Applied');
+    await releases.applied();
     expect(uidOf(await releases.find('pods/migrate'))).not.toBe(before);
   });
 

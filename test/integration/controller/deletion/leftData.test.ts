@@ -42,7 +42,7 @@ async function advised() {
 test('A removed Release stops, its parent names its data, and a successor continues with that', async () => {
   const database = [LOGIN, DATA, workloadOf()];
   await install('app', [childOf('db', database, {})]);
-  await releases.ready('Applied', 'db');
+  await releases.applied('db');
   await setPassword();
   const before = await uids();
 
@@ -129,7 +129,7 @@ test('`delete --with-data` reaches child Releases and the claims of templates, b
   await install('app', [DATA, childOf('other', [kept], {})], KEEPS_DATA);
   await install('parent', [childOf('team', [childOf('db', [LOGIN, statefulSetOf('Retain')], {})], {})], {});
   await untilClaimOfTemplate();
-  for (const name of ['other', 'db']) await releases.ready('Applied', name);
+  for (const name of ['other', 'db']) await releases.applied(name);
   await setPassword();
 
   await ends(0, command('delete', 'parent', '--with-data'));

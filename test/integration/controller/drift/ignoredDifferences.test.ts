@@ -16,7 +16,7 @@ afterEach(async () => {
 
 async function applied(...objects: object[]): Promise<void> {
   await releases.create({ source: { inline: sourceOf(...objects) } });
-  await releases.ready('Applied');
+  await releases.applied();
 }
 
 describe('A quantity that the API server normalizes', () => {
@@ -118,7 +118,7 @@ describe('A quantity that the API server normalizes', () => {
     await releases.inline(
       sourceOf(deployment('1', '1Gi'), quota('1'), limits('100m'), claim('1Gi'), autoscaler('500m')),
     );
-    await releases.ready('Applied');
+    await releases.applied();
     expect(await generationsAndSpecs()).toEqual(before);
   });
 });

@@ -28,7 +28,7 @@ test.each(['PreSync', 'PostSync'])('Objects that become %s hooks are not pruned'
     object('ServiceAccount', { name: 'migration', ...more }),
   ];
   await create(objects({}));
-  await releases.ready('Applied');
+  await releases.applied();
   const uid = await uidOf('persistentvolumeclaims/data');
   await releases.inline(documents(...objects(hook(phase))));
   await releases.ready('Applied');

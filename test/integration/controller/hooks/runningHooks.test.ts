@@ -154,14 +154,16 @@ test('With postSyncAfter: Healthy, the test starts when the pods are ready, and 
 });
 
 /** Version 1 is healthy, the deciding test of version 2 runs, and version 3 waits for it. */
-async function whileTestIsAwaited(second: string, failurePolicy = {}): Promise<void> {
+async function whileTestIsAwaited(second: string, postSyncAfter = 'Healthy'): Promise<void> {
   await releases.create({
     source: { inline: web('1') },
     healthAssessment: { deadline: '1h' },
-    failurePolicy: { ...SMOKE.failurePolicy, ...failurePolicy },
+    failurePolicy: SMOKE.failurePolicy,
   });
   await releases.ready('Applied');
-  await releases.patch({ spec: { source: { inline: second }, lifecycleHooks: { postSync: held() } } });
+  await releases.patch({
+    spec: { source: { inline: second }, lifecycleHooks: { postSync: held(), postSyncAfter } },
+  });
   await untilJobExists(releases, 'work');
   await releases.inline(documents(web('3'), store('crash')));
   await untilAwaited();
@@ -181,7 +183,7 @@ test(
 );
 
 test('A hanging test does not keep its crashing version running', LONG_ONLY, async () => {
-  await whileTestIsAwaited(documents(web('2'), store('crash')), {});
+  await whileTestIsAwaited(documents(web('2'), store('crash')), 'Applied');
   await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
   await releases.event('Normal', 'HookEnded', 'the render was rolled back');
   const { status } = await releases.until((release) => release.status?.history?.length === 3);

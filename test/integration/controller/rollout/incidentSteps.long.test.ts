@@ -178,7 +178,7 @@ test.for([
   await releases.inline(documents(of(false), object));
   await releases.until(({ status }) => status?.lastAttempted?.failure?.stage === 'DryRun');
   await releases.inline(documents(of(true), object));
-  await releases.ready('Applied');
+  await releases.applied();
   expect(await releases.listed()).toHaveLength(2);
 });
 

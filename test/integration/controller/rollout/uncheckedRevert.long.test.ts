@@ -13,7 +13,7 @@ test.each([1, 2])(
     await releases.create({
       source: { inline: checked },
       healthAssessment: { deadline: '10m' },
-      failurePolicy: { rollback: 'OnReleaseFailure' },
+      failurePolicy: { rollback: 'OnReleaseFailure', postSync: 'Ignore' },
     });
     await releases.ready('HookFailed');
     await releases.until(({ status }) => status?.lastHealthy !== undefined);

@@ -88,13 +88,13 @@ async function strandAtGate(fate) {
 test('Behind a typo, a version finishes its waves, and the commands and events show its failed test', async () => {
   await strandAtGate({ fail: 'exit' });
 
-  const failed = await untilStranded(({ state }) => state === 'Failed');
+  const failed = await releases.until((release) =>
+    /the version before .*hook smoke failed/.test(readyMessage(release)),
+  );
 
   expect(await releases.find('configmaps/gated')).toBeDefined();
-  expect(condition(failed, 'Ready')).toMatchObject({
-    reason: 'RenderFailed',
-    message: expect.stringMatching(/the version before .*postSync hook smoke failed/),
-  });
+  expect(condition(failed, 'Ready').reason).toBe('RenderFailed');
+  expect(failed.status.stranded.state).toBe('Failed');
   await releases.event('Warning', 'HookFailed', 'postSync hook smoke failed');
   for (const command of ['status', 'why'])
     expect((await convoy(['release', command, 'app', '-n', releases.namespace])).stdout).toMatch(
@@ -155,7 +155,7 @@ test('An upgrade lists a Release that was never assessed, with its unhealthy obj
   const release = await releases.until(({ status }) => status.lastSuccessful !== undefined);
   const conditions = [{ type: 'Healthy', status: 'True', reason: 'NotAssessed' }];
   const old = { ...release, status: { ...release.status, conditions } };
-  const flags = { kubeconfig: releases.cluster.kubeconfigPath };
+  const flags = { kubeconfig: releases.cluster.kubeconfigPath, asGroups: [] };
 
   const lines = await withSession(flags, {}, (session) => turningRedLines(session, [release, old]));
 

@@ -81,20 +81,24 @@ test.each([
   await releases.ready('Applied');
 });
 
-test.each([
-  ['Automatic', 'HookFailed'],
-  ['Manual', 'WaitingForSync'],
-])('In mode %s, a rejected version does not make the failed hook before it pass', async (mode, reason) => {
-  const source = { inline: documents(configMapYaml('web'), hookYaml('check', 'postSync', { fail: 'exit' })) };
-  await releases.create({ source });
-  await releases.ready('HookFailed');
-  await change(
-    { source: { inline: '{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, typo: 1}' } },
-    'DryRunFailed',
-  );
+test.each(['Automatic', 'Manual'])(
+  'In mode %s, a rejected version does not make the failed hook before it pass',
+  async (mode) => {
+    const source = {
+      inline: documents(configMapYaml('web'), hookYaml('check', 'postSync', { fail: 'exit' })),
+    };
+    await releases.create({ source });
+    await releases.ready('HookFailed');
+    await change(
+      { source: { inline: '{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, typo: 1}' } },
+      'DryRunFailed',
+    );
 
-  const after = await change({ source, syncPolicy: { mode } }, reason);
+    const after = await change({ source, syncPolicy: { mode } }, 'HookFailed');
 
-  expect(condition(after, 'Ready')?.status).toBe('False');
-  expect((await change({ ...version('two'), syncPolicy: null }, 'Applied')).status?.hookSync).toBeUndefined();
-});
+    expect(after.status?.history?.[0]?.unproven).toBe(true);
+    expect(
+      (await change({ ...version('two'), syncPolicy: null }, 'Applied')).status?.hookSync,
+    ).toBeUndefined();
+  },
+);

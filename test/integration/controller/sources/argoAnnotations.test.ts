@@ -79,7 +79,7 @@ spec:
     syncPolicy: { prune: { grace: '0s' } },
     content: { compatibility: ['ArgoCD'] },
   });
-  await releases.ready('Applied');
+  await releases.applied();
   await releases.deleteAndWait();
   expect(await releases.find('persistentvolumeclaims/data')).toBeUndefined();
 });

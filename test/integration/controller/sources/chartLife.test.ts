@@ -185,10 +185,10 @@ test('A parent can remove the last value of a Release, at any depth', async () =
       },
     });
   await releases.create({ source: { inline: child({ a: { b: 1 } }) } });
-  await releases.ready('Applied');
+  await releases.applied();
   for (const values of [{ a: {} }, { a: null }, {}]) {
     await releases.inline(child(values));
-    await releases.ready('Applied');
+    await releases.applied();
     expect((await releases.get('child')).spec.content?.helm?.values).toEqual(values);
   }
 });
@@ -252,21 +252,18 @@ test(
   },
 );
 
-test('A stranded version whose rollback has hooks asks for a pin, which runs them', LONG_ONLY, async () => {
+test('The rollback of a stranded version runs its hooks', LONG_ONLY, async () => {
   const broken = '{{ if eq (int .Values.round) 3 }}{{ fail "typo" }}{{ end }}\n';
   await create([ROUND, web({ unreadyIn: 2 }), hookJob('undo', 'pre-rollback'), broken], {
     healthAssessment: { deadline: '1h' },
-    failurePolicy: { rollback: 'OnReleaseFailure', stranded: 'RollBack' },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
   });
-  const { renderRef = '' } = (await releases.ready('Applied')).status?.lastHealthy ?? {};
+  await releases.ready('Applied');
   await setRound(releases, 2);
   await releases.until(({ status }) => status?.history?.length === 2);
   await setRound(releases, 3);
   await releases.patch({ spec: { healthAssessment: { deadline: '1ms' } } });
-  await releases.until(says(`pin ${renderRef} to run them`));
-  expect(await releases.dataOf('web')).toEqual({ round: '2' });
-  await releases.patch({ spec: { pin: { renderRef } } });
-  await releases.ready('Pinned');
+  await releases.until(({ status }) => status?.stranded?.state === 'RolledBack');
   expect(await releases.dataOf('web')).toEqual({ round: '1' });
   expect(await jobUid('undo')).toBeDefined();
 });

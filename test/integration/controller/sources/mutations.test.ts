@@ -28,7 +28,7 @@ type Mutations = NonNullable<ReleaseSpec['mutations']>;
 async function apply(mutations: Mutations): Promise<void> {
   const inline = documents(configMapYaml('web', { a: '1', b: '2' }), DEPLOYMENT, SECRET);
   await releases.create({ source: { inline }, mutations });
-  await releases.ready('Applied');
+  await releases.applied();
 }
 
 const config = () => releases.find('configmaps/web');
@@ -131,7 +131,7 @@ test('A changed mutation creates a new render from the same source', async () =>
   await apply([{ type: 'labels', labels: { team: 'a' } }]);
   const before = await releases.get();
   await releases.patch({ spec: { mutations: [{ type: 'labels', labels: { team: 'b' } }] } });
-  const after = await releases.ready('Applied');
+  const after = await releases.applied();
   expect((await config())?.metadata.labels).toMatchObject({ team: 'b' });
   expect(after.status?.lastSuccessful?.renderRef).not.toBe(before.status?.lastSuccessful?.renderRef);
 });

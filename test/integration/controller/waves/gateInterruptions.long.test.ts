@@ -44,7 +44,7 @@ test('A restart of the controller does not change the status of a healthy Releas
 test('Without healthAssessment, a waiting wave is applied', async () => {
   await held();
   await releases.patch({ spec: { healthAssessment: null } });
-  await releases.ready('Applied');
+  await releases.applied();
   expect(await releases.find('configmaps/front')).toBeDefined();
 });
 

@@ -52,7 +52,7 @@ test('A webhook configuration is applied after its Service has a ready endpoint'
 
 test('A webhook configuration whose Service never gets ready is applied after its timeout, and an event reports this', async () => {
   await releases.create({ source: { inline: guarded({ fail: 'unready' }, '2s') } });
-  const done = await releases.ready('Applied');
+  const done = await releases.applied();
   const event = await releases.event('Warning', 'BackendNotReady', releases.namespace);
   expect(event['note']).toContain('Service guard in');
   const [wave] = done.status?.waves ?? [];
