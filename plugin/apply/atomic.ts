@@ -14,6 +14,7 @@ import { reportRollouts } from './report.ts';
 import { writePin } from './rollback.ts';
 import { ATOMIC_PIN } from './wanted.ts';
 import { versionName } from './versionName.ts';
+import { lastPassed } from '../../engine/rollout/versions.ts';
 
 /**
  * @param replaced the Releases as they were before the command. After a takeover, the way back is version 0
@@ -48,7 +49,7 @@ export async function goBack(given: Invocation, replaced: readonly Release[]): P
 /** Pins the version that was healthy before the command. @returns undefined if there is nothing to wait for */
 async function takeBack({ io }: Invocation, driver: Driver, before: Release): Promise<Release | undefined> {
   const live = await driver.find(before.metadata);
-  const renderRef = before.status?.lastHealthy?.renderRef ?? versionZeroOf(live?.status);
+  const renderRef = lastPassed(before)?.renderRef ?? versionZeroOf(live?.status);
   if (live === undefined || renderRef === undefined || (live.spec.suspend ?? live.spec.pin) !== undefined)
     return undefined;
   refuseOvertaken(live, before);
@@ -56,7 +57,9 @@ async function takeBack({ io }: Invocation, driver: Driver, before: Release): Pr
   const isSeen = observedGeneration === live.metadata.generation;
   // The version has failed already, or the command has brought no other one.
   if (isSeen && (isTakenBack(live) || lastAttempted?.renderRef === renderRef)) return live;
-  const pin = { renderRef, reason: ATOMIC_PIN };
+  // A plain pin would wait for a migration that has outlasted its timeout, and may never end.
+  const force = live.status?.hooks?.some(({ runsOn }) => runsOn) === true;
+  const pin = { renderRef, reason: ATOMIC_PIN, ...(force && { force }) };
   const to = String(pinnedNumber({ ...live, spec: { ...live.spec, pin } }) ?? renderRef);
   const release = await writePin(driver, live, { pin, to });
   const { name, namespace = '' } = live.metadata;

@@ -1,13 +1,14 @@
 // What the shortest Release says about a version, and what becomes of a version whose successor cannot start.
 import { expect, test } from 'vitest';
+import { API_VERSION } from '../../../../api/group.ts';
 import { withSession } from '../../../../client/session/session.ts';
 import { turningRedLines } from '../../../../plugin/doctor/turningRed.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
-import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
+import { claimOf, configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { ends } from '../../apply/fixture.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
-import { condition, documents, rolloutIs, useReleases } from '../fixture.ts';
+import { condition, documents, resultOfSync, rolloutIs, useReleases } from '../fixture.ts';
 import { hook, hookStates, hookYaml, jobs, untilHook } from '../hookObjects.ts';
 
 const releases = useReleases();
@@ -131,8 +132,54 @@ test('A renamed workload is pruned when its successor is healthy', async () => {
   await releases.inline(sourceOf(web(2, UNREADY, 'renamed')));
   await releases.until(({ status }) => status.history.length === 2);
   expect((await deployment('web')).metadata.deletionTimestamp).toBeUndefined();
+  await releases.until((release) => readyMessage(release).includes('prune.after: Applied'));
   await releases.healPod();
   await expect.poll(() => deployment('web')).toBeUndefined();
+});
+
+test.each([
+  ['ReadWriteOnce', false],
+  ['ReadWriteMany', true],
+])('If its successor needs its %s claim, it stays: %s', LONG_ONLY, async (mode, stays) => {
+  const claim = claimOf('data');
+  claim.spec.accessModes = [mode];
+  const mounting = (name) => {
+    const workload = web(1, {}, name);
+    workload.spec.template.spec.volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+    return sourceOf(claim, workload);
+  };
+  await releases.create({ source: { inline: mounting('web') }, syncPolicy: { prune: { orphaned: true } } });
+  await releases.applied();
+  await releases.inline(mounting('renamed'));
+  await releases.applied();
+  await expect.poll(async () => (await deployment('web')) !== undefined).toBe(stays);
+});
+
+test('In manual mode, a request whose test waits for health does not undo a repair', LONG_ONLY, async () => {
+  const inline = documents(sourceOf(web(1, UNREADY)), hookYaml('smoke', 'postSync'));
+  await releases.create({ source: { inline }, syncPolicy: { mode: 'Manual' } });
+  await releases.requestSync('approved');
+  await releases.until((release) => readyMessage(release).includes('postSyncAfter: Applied'));
+  await releases.cluster.kubectl('set', 'image', 'deployment/web', '*=repaired', '-n', releases.namespace);
+  expect(resultOfSync(await releases.ready('WaitingForSync'), 'approved')).toContain('an edit by hand');
+  expect(JSON.stringify((await deployment('web')).spec)).toContain('repaired');
+});
+
+test.each([
+  ['depends on it', 'Release', { dependsOn: [{ name: 'app' }] }],
+  [
+    'is in a later wave, and in a set',
+    'ReleaseSet',
+    { waveStrategy: { wave: 1, strategy: 'waitForHealthy' } },
+  ],
+])('A parent becomes ready although its child %s', LONG_ONLY, async (_, kind, syncPolicy) => {
+  const metadata = { name: 'child' };
+  const own = { source: { inline: configMapYaml('child') }, syncPolicy };
+  const generators = [{ as: 'one', list: [{ name: 'a' }] }];
+  const spec = kind === 'Release' ? own : { generators, template: { metadata, spec: own } };
+  await releases.create({ source: { inline: sourceOf({ apiVersion: API_VERSION, kind, metadata, spec }) } });
+  await releases.ready('Applied');
+  expect(await releases.find('configmaps/child')).toBeDefined();
 });
 
 test('A hook with an unknown phase rejects the version, and one in another case runs', async () => {

@@ -6,6 +6,7 @@ import { crdOf } from '../../../support/crd.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { useReleases } from '../fixture.ts';
+import { hook } from '../hookObjects.ts';
 
 // What the comparison with helm in likeHelm.test.ts does not draw.
 
@@ -265,6 +266,25 @@ test('The rollback of a stranded version runs its hooks', LONG_ONLY, async () =>
   await releases.patch({ spec: { healthAssessment: { deadline: '1ms' } } });
   await releases.until(({ status }) => status?.stranded?.state === 'RolledBack');
   expect(await releases.dataOf('web')).toEqual({ round: '1' });
+  expect(await jobUid('undo')).toBeDefined();
+});
+
+test('Its rollback hooks wait for a migration of the next version', LONG_ONLY, async () => {
+  await create([ROUND, web({ unreadyIn: 2 }), hookJob('undo', 'pre-rollback')], {
+    healthAssessment: { deadline: '1h' },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
+  });
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  await releases.until(({ status }) => status?.history?.length === 2);
+  const lifecycleHooks = { preSync: [hook('migrate', { delay: '1h' }, { timeout: '1s' })] };
+  await releases.patch({ spec: { content: { helm: { values: { round: 3 } } }, lifecycleHooks } });
+  await releases.ready('HookFailed');
+  await releases.patch({ spec: { healthAssessment: { deadline: '1ms' } } });
+  await releases.until(says('hooks start when the migration'));
+  expect(await jobUid('undo')).toBeUndefined();
+  await releases.cluster.kubectl('delete', 'jobs', '--all', '-n', releases.namespace);
+  await releases.until(({ status }) => status?.stranded?.state === 'RolledBack');
   expect(await jobUid('undo')).toBeDefined();
 });
 
