@@ -1,7 +1,6 @@
 import { COMMAND } from './annotations.ts';
 import { jsonIn } from './json.ts';
 import type { ObjectMeta } from './object.ts';
-import type { Release } from './release.ts';
 
 /** What `apply` and `rollback` note on a Release whose spec they change. */
 export interface CommandMark {
@@ -39,6 +38,8 @@ export function commandOf(release: { metadata: ObjectMeta } | undefined): Comman
 }
 
 /** Whether `apply --health=false` holds for the Release: no command, hook or prune of it waits for health. */
-export function isHealthOff(release: Pick<Release, 'metadata' | 'spec'> | undefined): boolean {
+export function isHealthOff(
+  release: { metadata: ObjectMeta; spec: { healthAssessment?: object } } | undefined,
+): boolean {
   return release?.spec.healthAssessment === undefined && commandOf(release)?.health === false;
 }

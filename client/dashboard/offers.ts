@@ -1,7 +1,8 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
-import { goodVersionBefore, lastPassed, type Version, versionsOf } from '../../engine/rollout/versions.ts';
+import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollout/versions.ts';
+import { lastPassed } from '../../engine/health/passed.ts';
 import { afterResume, afterSync, afterUnpin } from '../../engine/summary/afterChange.ts';
 import { isPinHeldUp } from '../state/heldPin.ts';
 import type { Offer } from './protocol.ts';

@@ -5,7 +5,7 @@ import { clusterName } from '../../api/clusterRef.ts';
 import { describe } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
-import { releaseCondition } from '../state/readiness.ts';
+import { wasNeverAssessed } from '../../engine/health/passed.ts';
 import { runningRender } from '../state/waveStates.ts';
 import { HealthNow } from './healthNow.ts';
 import { readInventory } from './inventory.ts';
@@ -48,6 +48,6 @@ export async function turningRed(session: Session, releases: readonly Release[])
       lines,
     };
   };
-  const unassessed = releases.filter((one) => releaseCondition(one, 'Healthy')?.reason === 'NotAssessed');
+  const unassessed = releases.filter((one) => wasNeverAssessed(one.status));
   return (await pMap(unassessed, look, { concurrency: AT_ONCE })).filter(({ lines }) => lines.length > 0);
 }

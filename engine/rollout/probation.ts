@@ -3,7 +3,7 @@ import { crashLoopOf } from '../pods/crashes.ts';
 import type { Pod } from '../pods/podStatus.ts';
 import { revisionOf } from '../pods/workload.ts';
 import { policyOf } from '../objects/policy.ts';
-import { lastPassed } from './versions.ts';
+import { lastPassed } from '../health/passed.ts';
 
 // A healthy version can still fail until its deadline, if its pods keep crashing (docs/reference/rollout.md, "Pods that crash later").
 // Times are in milliseconds since the epoch.

@@ -14,7 +14,7 @@ import { reportRollouts } from './report.ts';
 import { writePin } from './rollback.ts';
 import { ATOMIC_PIN } from './wanted.ts';
 import { versionName } from './versionName.ts';
-import { lastPassed } from '../../engine/rollout/versions.ts';
+import { lastPassed } from '../../engine/health/passed.ts';
 
 /**
  * @param replaced the Releases as they were before the command. After a takeover, the way back is version 0

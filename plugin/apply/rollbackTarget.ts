@@ -7,10 +7,10 @@ import { pinnedNumber } from '../../engine/rollout/renders.ts';
 import {
   goodVersionBefore,
   goodVersionBehindFailure,
-  lastPassed,
   versionsOf,
   wasHealthy,
 } from '../../engine/rollout/versions.ts';
+import { lastPassed } from '../../engine/health/passed.ts';
 import { isCancelled, isRollbackPin } from './wanted.ts';
 
 /** Ends the mark of a pin that replaces one of `release pin`, so that no `apply` ends it either. */

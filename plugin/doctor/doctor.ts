@@ -7,12 +7,12 @@ import { SHARING_CHECKS } from './sharingChecks.ts';
 import { CONTENT_CHECKS } from './contentChecks.ts';
 import { CONTROLLER_CHECKS } from './controllerChecks.ts';
 import { type Facts, readFacts } from './facts.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, warning } from './finding.ts';
 import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
 import { storedFormatOf } from '../../engine/installation/storedFormat.ts';
 import { leftDataFindings } from './leftData.ts';
-import { turningRedFindings } from './turningRed.ts';
+import { TO_STAY_READY, turningRedTexts } from '../install/turningRed.ts';
 
 const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS, ...SHARING_CHECKS };
 
@@ -21,7 +21,7 @@ export const doctor: Command = async (call) => {
   const { flags, io } = call;
   const { facts, left, red } = await withSession(flags, io.env, async (session) => {
     const read = await readFacts(session, () => io.now());
-    const found = [leftDataFindings(session, read), turningRedFindings(session, read.releases)] as const;
+    const found = [leftDataFindings(session, read), turningRedTexts(session, read.releases)] as const;
     const [data, health] = await Promise.all(found);
     return { facts: read, left: data, red: health };
   });
@@ -31,7 +31,8 @@ export const doctor: Command = async (call) => {
     findings: run(facts),
   }));
   results.push({ check: 'data has a Release', findings: left });
-  if (red.length > 0) results.push({ check: 'Releases stay ready', findings: red });
+  const unready = red.flatMap(({ what, objects }) => warning(what, [TO_STAY_READY], objects.join('\n')));
+  if (unready.length > 0) results.push({ check: 'Releases stay ready', findings: unready });
   const findings = results.flatMap((result) => result.findings);
   const passed = results.filter((result) => result.findings.length === 0).length;
   const data = { findings, passed, notChecked: facts.unread, format: storedFormatOf(facts.crds.values()) };

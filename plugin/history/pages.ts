@@ -3,7 +3,7 @@ import { fieldChanges } from '../../client/compare/compare.ts';
 import type { HistoryDiff } from '../../client/history/renders.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { ago, shortDigest } from '../../client/text/text.ts';
-import { lastPassed } from '../../engine/rollout/versions.ts';
+import { lastPassed } from '../../engine/health/passed.ts';
 
 /** The output of `release history diff -o json`. */
 export function historyDiffData({ before, after, objects, notes }: HistoryDiff): unknown {

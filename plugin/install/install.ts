@@ -30,7 +30,7 @@ import { chosenAmong, findRecords, type InstallRecord, requireAlone } from './re
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
-import { turningRedLines } from '../doctor/turningRed.ts';
+import { turningRedLines } from './turningRed.ts';
 
 const DEFAULT_TIMEOUT_MS = 300_000;
 

@@ -22,7 +22,7 @@ import { InventoryStore } from '../../store/inventory.ts';
 import { moveRenders } from './restoredRenders.ts';
 import { isRestoredByVelero } from '../../../engine/objects/installed.ts';
 import { hasBegun } from '../../../engine/status/arrival.ts';
-import { assessedHistory } from '../../../engine/status/legacy/statusOfFormat7.ts';
+import { assessedHistory } from '../../../engine/health/passed.ts';
 
 // A Release continues from the records of its name, although its UID is new or its status is gone
 // (docs/operation/backup-contents.md, "What Convoy remembers").

@@ -1,6 +1,6 @@
 // The last look at a stranded version, before a hook or a wave of the wanted one.
 import { RenderUnreadable } from '../../../api/storedRender.ts';
-import { isProven } from '../../../engine/rollout/versions.ts';
+import { isProven } from '../../../engine/health/passed.ts';
 import { statusOf } from '../../../engine/status/statusOf.ts';
 import { isAtRest, isTakenBack } from '../../../engine/status/stranded.ts';
 import { unless } from '../../../kube/transport/errors.ts';

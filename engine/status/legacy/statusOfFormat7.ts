@@ -1,38 +1,24 @@
 // Before format 8, health was only assessed with `spec.healthAssessment`, and a version stopped when the next one could not start
 // (docs/operation/compatibility.md, "Stored data").
-import type { HistoryEntry, Release, ReleaseStatus } from '../../../api/release.ts';
+import type { Release, ReleaseStatus } from '../../../api/release.ts';
 import { defined, omit } from '../../objects/value.ts';
-import { conditionOf } from '../conditions.ts';
+import { assessedHistory } from '../../health/passed.ts';
+import { policyOf } from '../../objects/policy.ts';
 
 export const STATUS_FORMAT = 8;
-
-/** The history, in which a version that an earlier release has never assessed is `unproven`. */
-export function assessedHistory(
-  { format, history = [], conditions }: ReleaseStatus,
-  wasAssessed = conditionOf(conditions, 'Healthy')?.reason !== 'NotAssessed',
-): readonly HistoryEntry[] {
-  return format !== undefined || wasAssessed
-    ? history
-    : history.map((entry) => ({ ...entry, unproven: true }));
-}
 
 /** Converts a status, so that the new rules neither trust nor move what an earlier release has left. */
 export function withVerdicts({ spec, status = {} }: Release): ReleaseStatus {
   if (status.format !== undefined) return status;
   const { history, hookSync, hooks = [] } = status;
   const hasFailedTest = hooks.some(({ phase, state }) => phase === 'postSync' && state === 'Failed');
-  const isAdvisory = hasFailedTest && isOpenWithHooksIgnored(status, spec.failurePolicy);
+  const { postSync, stranded } = policyOf({ spec });
+  // A failed hook that had counted would have ended the rollout.
+  const isOpen = status.rollout?.state === 'Progressing' || status.rollout?.state === 'Failed';
+  const isAdvisory = hasFailedTest && isOpen && postSync === undefined;
   const sync = hookSync && isAdvisory ? { ...hookSync, isAdvisory } : hookSync;
   const marked = defined({ ...status, history: history && [...assessedHistory(status)], hookSync: sync });
-  return spec.failurePolicy?.stranded === 'RollBack' ? goingOn(marked) : atRest(marked);
-}
-
-/** A failed hook that had counted would have ended the rollout. */
-function isOpenWithHooksIgnored(
-  { rollout }: ReleaseStatus,
-  policy: Release['spec']['failurePolicy'],
-): boolean {
-  return policy?.postSync === undefined && (rollout?.state === 'Progressing' || rollout?.state === 'Failed');
+  return stranded === 'RollBack' ? goingOn(marked) : atRest(marked);
 }
 
 /** A version that was being judged or taken back goes on, and takes its hooks along. */

@@ -29,6 +29,16 @@ function withClocksRestarted(line: string): string {
     .replaceAll(/(?<="for":"Grace"[^{}]*"until":")[^"]+/g, timeIn(365 * 86_400_000));
 }
 
+/** Of the versions whose health was never assessed, only the running one can still pass. */
+function withUnassessedMarked(old: Release): Release {
+  const { history, lastSuccessful } = old.status ?? {};
+  if (history === undefined || condition(old, 'Healthy')?.reason !== 'NotAssessed') return old;
+  const marked = history.map((one) =>
+    one.renderRef === lastSuccessful?.renderRef ? one : { ...one, unproven: true },
+  );
+  return { ...old, status: { ...old.status, history: marked } };
+}
+
 // The tests of a format continue each other, as the days after an upgrade do.
 describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
   'After an upgrade from format %i',
@@ -101,7 +111,10 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
     test('each Release keeps its state, its render and its history; no pod restarts, and no hook or Job runs', async () => {
       for (const old of recorded('Release') as unknown as Release[]) {
         const { name } = old.metadata;
-        await releases.until(({ status }) => status?.lease !== undefined, name);
+        await releases.until(
+          (one) => one.status?.format === 8 && condition(one, 'Healthy')?.reason !== 'NotAssessed',
+          name,
+        );
         const now = await releases.ready(condition(old, 'Ready')?.reason ?? '', name);
         const kept = ({ status = {} }: Release) => {
           const {
@@ -125,7 +138,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
             sync: sync?.recent,
           };
         };
-        expect(kept(now)).toEqual(kept(old));
+        expect(kept(now)).toEqual(kept(withUnassessedMarked(old)));
       }
       expect(await workloads()).toEqual(before);
       expect(await controller.metrics()).not.toMatch(/^convoy_(?:unexpected_errors|hooks)_total/m);

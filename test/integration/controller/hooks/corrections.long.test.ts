@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createChart, hookJob, ROUND, setRound } from '../../../sources/chart.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { condition, documents, useReleases } from '../fixture.ts';
-import { hook, hookNamed, hookStates, podsOf, untilJobExists } from '../hookObjects.ts';
+import { hook, hookStates, podsOf, untilJobExists } from '../hookObjects.ts';
 import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 
 const releases = useReleases();

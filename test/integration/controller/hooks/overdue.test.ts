@@ -8,16 +8,16 @@ import { createTenant } from '../tenancy/tenantObjects.ts';
 
 const releases = useReleases();
 
-const web = (key) => configMapYaml('web', { key });
+const web = (key: string) => configMapYaml('web', { key });
 
 /** @returns the name of the Job, which has timed out */
-async function timeOut(fail, spec = {}) {
+async function timeOut(fail: 'unready' | 'image-pull', spec = {}) {
   const lifecycleHooks = {
     preSync: [hook('migrate', { fail }, { timeout: '2s' })],
     syncFailed: [hook('restore')],
   };
   await releases.create({ source: { inline: web('1') }, lifecycleHooks, ...spec });
-  return hookNamed(await releases.ready('HookFailed'), 'migrate').job;
+  return hookNamed(await releases.ready('HookFailed'), 'migrate').job ?? '';
 }
 
 const pushFix = () => releases.patch({ spec: { source: { inline: web('2') }, lifecycleHooks: null } });
@@ -31,7 +31,7 @@ test('Without the right to list pods, neither a syncFailed hook nor the next syn
   await pushFix();
   expect(readyMessage(await untilAwaited())).toContain('--force');
   expect(await jobs(releases)).toMatchObject([{ metadata: { name: job }, status: { active: 1 } }]);
-  expect((await jobNamed(releases, job)).spec.activeDeadlineSeconds).toBeUndefined();
+  expect(await jobNamed(releases, job)).not.toHaveProperty('spec.activeDeadlineSeconds');
 
   await releases.healPod();
 
@@ -46,7 +46,7 @@ test('The syncFailed hook starts when it has ended', async () => {
   const after = await untilHook(releases, 'restore', 'Succeeded');
   expect(hookNamed(after, 'migrate')).toMatchObject({
     state: 'Failed',
-    message: expect.stringContaining('it has succeeded since'),
+    message: expect.stringContaining('it has succeeded since') as unknown,
   });
 });
 

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hookJob, hookJobName, withheldTtl } from '../../../../engine/hooks/job.ts';
 import { hookOf, OTHER, releaseWith, RENDER } from './support.ts';
+import { valueAt } from '../../../../engine/objects/pointer.ts';
 
 const SYNC = { renderRef: RENDER, startedAt: '2026-01-01T00:00:00.000Z' };
 const OCCASION = { renderRef: RENDER, revision: 'v1', reason: 'NewRender' };
@@ -49,7 +50,7 @@ test.each([
   [{}, false, 5],
 ])('A migration with %j, required: %s, is only killed after %s s', (spec, isRequired, seconds) => {
   const hook = hookOf('preSync', 'a', { spec, isRequired, timeoutMs: 5_000 });
-  expect(hookJob(hook, releaseWith(), 'a-1', OCCASION)['spec'].activeDeadlineSeconds).toBe(seconds);
+  expect(valueAt(hookJob(hook, releaseWith(), 'a-1', OCCASION), '/spec/activeDeadlineSeconds')).toBe(seconds);
 });
 
 test.each([

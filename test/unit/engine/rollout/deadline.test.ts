@@ -3,7 +3,7 @@ import { restartDeadline, type SyncMoment } from '../../../../engine/rollout/dea
 import type { Rollout } from '../../../../engine/rollout/rollout.ts';
 
 const rollout: Rollout = { state: 'Progressing', renderRef: 'a', startedAt: 0, message: '' };
-const limit = { isPinned: false, deadlineMs: 100, now: 500 };
+const limit = { isPinned: false, deadlineMs: 100, stableMs: 30, now: 500 };
 const before = {
   at: 'BeforeWaves',
   wasApplied: false,
@@ -58,4 +58,9 @@ test('A rollout that has ended, or whose Release is pinned, gets no new deadline
   expect(restartDeadline(failed, first, limit)).toBe(failed);
   expect(restartDeadline(rollout, first, { ...limit, isPinned: true })).toBe(rollout);
   expect(restartDeadline(undefined, first, limit)).toBeUndefined();
+});
+
+test('A gate that opens moves the deadline by stableFor', () => {
+  const opened = { ...after, wavesBefore: [{ number: 0, completedAt: '2026-01-01T00:00:00Z' }] };
+  expect(restartDeadline(rollout, opened, limit)).toMatchObject({ startedAt: 30 });
 });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Release } from '../../../../api/release.ts';
 import { notStableYet } from '../../../../engine/health/assessment.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
-import { isProven, lastPassed } from '../../../../engine/rollout/versions.ts';
+import { isProven, lastPassed } from '../../../../engine/health/passed.ts';
 import { checkpointOf } from '../../../../engine/status/checkpoint.ts';
 import { withVerdicts } from '../../../../engine/status/legacy/statusOfFormat7.ts';
 import { healthOfRender } from '../../../../engine/status/renderHealth.ts';
@@ -11,35 +12,37 @@ import { judgeGate } from '../../../../engine/waves/gate.ts';
 
 const AT = '2026-05-01T10:00:00Z';
 const plan = planOf([]);
-const id = (renderRef) => ({ renderRef, revision: renderRef });
-const record = (renderRef) => ({ ...id(renderRef), at: AT });
-const entry = (renderRef, number, more = {}) => ({ ...id(renderRef), number, appliedAt: AT, ...more });
-const releaseOf = (status, spec = {}) => ({
-  metadata: { name: 'shop', namespace: 'apps' },
-  spec: { source: {}, ...spec },
-  status,
+const id = (renderRef: string) => ({ renderRef, revision: renderRef });
+const record = (renderRef: string) => ({ ...id(renderRef), at: AT });
+const entry = (renderRef: string, number: number, more = {}) => ({
+  ...id(renderRef),
+  number,
+  appliedAt: AT,
+  ...more,
 });
+const releaseOf = (status: object, spec = {}) =>
+  ({ metadata: { name: 'shop', namespace: 'apps' }, spec: { source: {}, ...spec }, status }) as Release;
 const ASSESSED = { healthAssessment: {} };
 
 /** The status after one reconcile that applies a render. */
-function applied(status, renderRef, isHealthy, spec = {}) {
+function applied(status: object, renderRef: string, isHealthy: boolean, spec = {}) {
   const render = id(renderRef);
   const health = { ...healthOfRender(plan, () => undefined), renderRef };
   const progress = {
     ...{ render, applied: { render, by: 'Sync', plan } },
     ...(isHealthy ? { health, healthy: render } : { health: { ...health, reason: 'Degraded' } }),
   };
-  return statusOf(releaseOf({ ...status, format: 8 }, spec), progress, new Date(AT));
+  return statusOf(releaseOf({ ...status, format: 8 }, spec), progress as never, new Date(AT));
 }
 
 describe('Without healthAssessment', () => {
   const status = applied(applied({}, 'a', true), 'b', false);
 
   it('lastHealthy is each render, but only the healthy one has passed', () => {
-    expect(status.lastHealthy.renderRef).toBe('b');
+    expect(status.lastHealthy?.renderRef).toBe('b');
     expect(isProven(releaseOf(status), 'b')).toBe(false);
-    expect(lastPassed(releaseOf(status)).renderRef).toBe('a');
-    expect(status.conditions.find(({ type }) => type === 'Ready').status).toBe('False');
+    expect(lastPassed(releaseOf(status))?.renderRef).toBe('a');
+    expect(status.conditions?.find(({ type }) => type === 'Ready')?.status).toBe('False');
   });
 
   it('a version passes when it becomes healthy later', () => {
@@ -48,8 +51,8 @@ describe('Without healthAssessment', () => {
 
   it.each(['b', 'c'])('adding the setting with version %s makes the crashing one no way back', (next) => {
     const after = applied(status, next, false, ASSESSED);
-    expect(after.lastHealthy.renderRef).toBe('a');
-    expect(after.history.filter(({ unproven }) => unproven !== true)).toMatchObject([id('a')]);
+    expect(after.lastHealthy?.renderRef).toBe('a');
+    expect(after.history?.filter(({ unproven }) => unproven !== true)).toMatchObject([id('a')]);
   });
 });
 
@@ -91,7 +94,7 @@ describe('If another version is wanted', () => {
   });
 
   it('it still owes its test after a restore', () => {
-    expect(JSON.parse(checkpointOf(releaseOf(stranded), stranded)).status).toMatchObject(OF_B);
+    expect(JSON.parse(checkpointOf(releaseOf(stranded), stranded))).toMatchObject({ status: OF_B });
   });
 
   it('its hooks run again after a migration of the other version', () => {
@@ -110,8 +113,10 @@ describe('If another version is wanted', () => {
 });
 
 describe('A status of format 7', () => {
-  const old = ({ format: _, ...status }) => status;
-  const afterUpgrade = (status, spec) => ({ ...withVerdicts(releaseOf(old(status), spec)), format: 8 });
+  const afterUpgrade = (status: object, spec = {}) => ({
+    ...withVerdicts(releaseOf({ ...status, format: undefined }, spec)),
+    format: 8,
+  });
 
   it.each([
     ['NotAssessed', [true, true]],
@@ -119,7 +124,7 @@ describe('A status of format 7', () => {
   ])('with the health %s has the unproven versions %j', (reason, unproven) => {
     const history = [entry('b', 2), entry('a', 1)];
     const status = afterUpgrade({ ...PASSED, history, conditions: [{ type: 'Healthy', reason }] });
-    expect(status.history.map((one) => one.unproven)).toEqual(unproven);
+    expect(status.history?.map((one) => one.unproven)).toEqual(unproven);
   });
 
   it.each(['Source', 'Render'])('leaves a version between two waves after a failure at %s', (stage) => {
@@ -142,8 +147,8 @@ describe('A status of format 7', () => {
 
   it('rolls nothing back for a test that had failed without ending the rollout', () => {
     const status = { ...UNDECIDED, hooks: [{ ...TEST, state: 'Failed' }], rollout: { state: 'Progressing' } };
-    expect(afterUpgrade(status, { failurePolicy: {} }).hookSync.isAdvisory).toBe(true);
-    expect(withVerdicts(releaseOf(status)).hookSync.isAdvisory).toBeUndefined();
+    expect(afterUpgrade(status, { failurePolicy: {} }).hookSync?.isAdvisory).toBe(true);
+    expect(withVerdicts(releaseOf(status)).hookSync?.isAdvisory).toBeUndefined();
   });
 });
 
@@ -152,5 +157,5 @@ it.each([
   [{ state: 'Progressing', message: '0 of 1 ready' }, 'failed'],
 ])('After its limit, a gate before %j is: %s', (health, gate) => {
   const previous = { number: 0, startedAt: 0, objects: [{ key: {}, health: { ...health, since: 0 } }] };
-  expect(judgeGate({ limitMs: 20_000 }, previous, { wasOpen: false, now: 25_000 }).gate).toBe(gate);
+  expect(judgeGate({ limitMs: 20_000 }, previous as never, { wasOpen: false, now: 25_000 }).gate).toBe(gate);
 });

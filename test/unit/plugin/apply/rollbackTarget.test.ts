@@ -69,13 +69,15 @@ test.each<[string, Release, object]>([
 
 test('Without healthAssessment, a rollback does not trust lastHealthy', () => {
   const release = releaseWith(['a', 'b?', 'c?'], { lastHealthy: record('c'), ...REJECTED });
-  expect(rollbackTargetOf({ ...release, spec: {} })).toEqual({ to: { number: 1 } });
+  expect(rollbackTargetOf({ ...release, spec: { source: {} } })).toEqual({ to: { number: 1 } });
 });
 
 test('A rollback chooses no version whose health an earlier release has never assessed', () => {
   const conditions = [{ type: 'Healthy', status: 'True', reason: 'NotAssessed' }];
   const release = releaseWith(['a', 'b'], { lastHealthy: record('b'), conditions });
-  expect(() => rollbackTargetOf({ ...release, spec: {} })).toThrow('has no healthy version before');
+  expect(() => rollbackTargetOf({ ...release, spec: { source: {} } })).toThrow(
+    'has no healthy version before',
+  );
 });
 
 test.each([
