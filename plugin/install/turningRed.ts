@@ -8,7 +8,7 @@ import { printable } from '../../client/text/text.ts';
 
 const NAMED = 10;
 
-export const TO_STAY_READY = `fix each object that is not healthy. If one never becomes healthy, give it the annotation ${HEALTH}: ${HEALTH_IGNORE} in its source`;
+export const TO_STAY_READY = `repair each object that is not healthy. If one never becomes healthy, give it the annotation ${HEALTH}: ${HEALTH_IGNORE} in its source`;
 
 /** A sentence for each Release, and a line for each of its first objects. */
 export async function turningRedTexts(

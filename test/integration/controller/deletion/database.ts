@@ -66,7 +66,7 @@ export function objectsOf(releases: Releases) {
       ) as object,
     install: async (name: string, objects: object[], syncPolicy: object = prunes()) => {
       await releases.create({ source: { inline: sourceOf(filler(name), ...objects) }, syncPolicy }, { name });
-      await releases.ready('Applied', name);
+      await releases.applied(name);
     },
     /** The Secret then has a value that no source has. */
     setPassword: async () => {
@@ -75,7 +75,7 @@ export function objectsOf(releases: Releases) {
     },
     change: async (name: string, objects: object[]) => {
       await releases.inline(sourceOf(filler(name), ...objects), name);
-      await releases.ready('Applied', name);
+      await releases.applied(name);
     },
   };
 }

@@ -108,7 +108,7 @@ test.each(['the parent', 'the parent of another', 'a child'] as const)(
     await releases.restartController();
     await publish(...APP);
 
-    await releases.ready('Applied');
+    await releases.applied();
     expect(await untilOwnedBy('b')).toEqual(before);
   },
 );

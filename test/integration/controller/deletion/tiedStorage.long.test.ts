@@ -23,6 +23,8 @@ const database = (name = 'db', more = {}) => ({
   ...{ apiVersion: `${GROUP}/v1`, kind: 'Database', metadata: { name } },
   ...more,
 });
+/** Nothing binds a claim here. */
+const IGNORED = { 'convoy.kumodo.io/health': 'ignore' };
 const claim = (metadata: object) => ({ ...claimOf(''), metadata: { name: 'data', ...metadata } });
 const pod = (more = {}) => ({
   metadata: { labels: { app: 'db' } },
@@ -30,7 +32,7 @@ const pod = (more = {}) => ({
 });
 const mount = (claimName: string) => ({ volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }] });
 const workload = (kind: string, spec: object, namespace?: string) => ({
-  ...{ apiVersion: 'apps/v1', kind, metadata: { name: 'db', namespace } },
+  ...{ apiVersion: 'apps/v1', kind, metadata: { name: 'db', namespace, annotations: IGNORED } },
   spec: { replicas: 1, selector: { matchLabels: { app: 'db' } }, template: pod(), ...spec },
 });
 const stateful = (spec = {}, namespace?: string) =>
@@ -49,9 +51,9 @@ const liveVolume = () => releases.findAt(`/api/v1/persistentvolumes/${releases.n
 const untilBound = () => expect.poll(liveVolume).toMatchObject({ status: { phase: 'Bound' } });
 
 async function install(objects: object[], more = {}) {
-  const syncPolicy = { prune: { orphaned: true, grace: '0s' } };
+  const syncPolicy = { prune: { orphaned: true, grace: '0s', after: 'Applied' } } as const;
   await releases.create({ source: { inline: sourceOf(other, ...objects) }, syncPolicy, ...more });
-  await releases.ready('Applied');
+  await releases.applied();
 }
 
 async function change(objects: object[], reason = 'Applied') {

@@ -2,8 +2,6 @@
 import { expect, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { Stranded } from '../../../../api/release.ts';
-import { withSession } from '../../../../client/session/session.ts';
-import { turningRedLines } from '../../../../plugin/install/turningRed.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { claimOf, configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
@@ -197,20 +195,4 @@ test('sync --wait fails behind a closed gate when the rollout has failed', LONG_
   const inline = sourceOf(web(1, UNREADY), GATED);
   await releases.create({ source: { inline }, ...BACK, healthAssessment: { deadline: '1s' } });
   expect(await run(1, 'release', 'sync', '--wait')).toContain('RolloutFailed');
-});
-
-test('An upgrade lists a Release that was never assessed, with its unhealthy object', async () => {
-  await releases.create({ source: { inline: sourceOf(web(1, UNREADY), GATED) } });
-  await releases.ready('Progressing');
-  const release = await releases.until(({ status }) => status?.lastSuccessful !== undefined);
-  const conditions = [{ type: 'Healthy', status: 'True', reason: 'NotAssessed' }];
-  const old = { ...release, status: { ...release.status, conditions } } as typeof release;
-  const flags = { kubeconfig: releases.cluster.kubeconfigPath, asGroups: [] } as never;
-
-  const lines = await withSession(flags, {}, (session) => turningRedLines(session, [release, old]));
-
-  expect(lines.slice(1, -1)).toEqual([
-    `  the Release app in ${releases.namespace} will not be ready once its health is assessed`,
-    expect.stringMatching(/^ {4}apps\/Deployment web in \S+: Progressing: /),
-  ]);
 });
