@@ -128,7 +128,7 @@ test.each(
       source: { inline: sourceOf(home, claim(namespace)) },
       syncPolicy: { prune: { orphaned } },
     });
-    await releases.ready('Applied');
+    await releases.applied();
     const want = async () => {
       const spec = { source: { inline: sourceOf(first, claim(namespace)) }, ...delay };
       await releases.create(spec as ReleaseSpec, { name: 'heir' });

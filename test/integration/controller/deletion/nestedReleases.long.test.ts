@@ -100,7 +100,9 @@ const publish = (...objects: object[]) =>
 test.each(['the parent', 'the parent of another', 'a child'] as const)(
   'It stays in %s until the child can read its source',
   async (from) => {
-    const before = await install(LAYOUTS[from].objects, LAYOUTS[from].owner);
+    // By default, a workload would wait for health anyway.
+    const atOnce = { syncPolicy: { prune: { ...syncPolicy.prune, after: 'Applied' } } };
+    const before = await install(LAYOUTS[from].objects, LAYOUTS[from].owner, atOnce);
 
     await releases.inline(sourceOf(child('b', unread)));
     await releases.untilPruneWaits('Release b');
