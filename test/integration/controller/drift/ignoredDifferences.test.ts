@@ -223,7 +223,9 @@ describe('Another controller', () => {
   )(
     'can set the caBundle of a $kind without causing drift (caBundle in the source: $placeholder)',
     async ({ apiVersion, kind, plural, name, fields, placeholder }) => {
-      await applied({ apiVersion, kind, metadata: { name: name() }, ...fields(placeholder) });
+      // Nothing serves the APIService, and a change of its health would be a write.
+      const metadata = { name: name(), annotations: { 'convoy.kumodo.io/health': 'ignore' } };
+      await applied({ apiVersion, kind, metadata, ...fields(placeholder) });
       const caBundle = await certificates();
       const path = `/apis/${apiVersion}/${plural}/${name()}`;
       await releases.cluster.api.must('PATCH', `${path}?fieldManager=cainjector`, fields(caBundle));

@@ -40,10 +40,11 @@ describe('A Release that is applied', () => {
     expect(second.metadata.generation).toBe(2);
     expect(second.status?.observedGeneration).toBe(2);
     expect(second.status?.conditions?.map(({ observedGeneration }) => observedGeneration)).toEqual([2, 2, 2]);
-    // Ready was False while the second version was applied.
-    const since = ({ status }: Release) =>
-      status?.conditions?.filter(({ type }) => type !== 'Ready').map((found) => found.lastTransitionTime);
-    expect(since(second)).toEqual(since(first));
+    const since = ({ status }: Release, type: string) =>
+      status?.conditions?.find((found) => found.type === type)?.lastTransitionTime;
+    expect(since(second, 'Healthy')).toBe(since(first, 'Healthy'));
+    // The time limits of later waves of Releases start then.
+    expect(since(second, 'Applied')).toBe(second.status?.lastSuccessful?.at);
   });
 
   test('lists its waves with their times, which later reconciles do not change', async () => {
