@@ -10,7 +10,8 @@ import { printResult } from '../page/print.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { printable, wrap, type Tone } from '../../client/text/text.ts';
 import { checkHealth, type HealthReport, readRules } from './health.ts';
-import { type LintFinding, lint as lintOffline, type LintReport } from './lint.ts';
+import type { LintFinding } from './findings.ts';
+import { lintNamed, type LintReport } from './lint.ts';
 import { readFiles } from './readFiles.ts';
 
 /**
@@ -49,7 +50,7 @@ function firstFaults(reports: readonly HealthReport[]): string[] {
 }
 
 /**
- * `lint -f FILE…`: checks files with the rules of the admission webhook, offline.
+ * `lint -f FILE…`: checks files, charts and kustomizations with the rules of the admission webhook, offline.
  * @returns 1 if the webhook would reject an object, else 0
  */
 export const lint: Command = async (call) => {
@@ -58,7 +59,7 @@ export const lint: Command = async (call) => {
   if (filenames.length === 0)
     throw usageProblem('no files to check', 'pass files with objects: kubectl convoy lint -f FILE');
   outputOf(flags, 'table', 'json', 'yaml');
-  const report = await lintOffline(await readFiles(filenames, io.stdin), namespace);
+  const report = await lintNamed(filenames, io.stdin, namespace);
   await printResult(call, report, (page) => lintPage(report, page));
   return report.findings.some(({ severity }) => severity === 'error') ? 1 : 0;
 };

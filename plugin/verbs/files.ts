@@ -80,7 +80,7 @@ export const FILES_VERBS: readonly Verb[] = [
   },
   {
     path: ['lint'],
-    summary: 'Check Releases and manifests with the rules of the admission webhook, offline',
+    summary: 'Check Releases, manifests and charts with the rules of the webhook, offline',
     flags: ['filename', 'namespace', 'output'],
     flagTexts: {
       output: 'table, json, yaml',
@@ -90,6 +90,7 @@ export const FILES_VERBS: readonly Verb[] = [
     examples: [
       ['lint -f release.yaml', 'Show errors and warnings. Exit code 1: there are errors'],
       ['lint -f deploy/ -f releases/', 'Check all files in two folders'],
+      ['lint -f release.yaml -f charts/shop', 'Render a chart with the values of a Release, and check it'],
       ['lint -f - -o json', 'Read from stdin and print JSON'],
     ],
     load: async () => (await import('../offline/commands.ts')).lint,

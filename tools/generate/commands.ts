@@ -45,6 +45,16 @@ const NOTES = `## Exit codes
 A mistyped command, or one of helm, flux or argocd, changes nothing. It ends with 2 and names the command to use. \`install\`, \`upgrade\` and
 \`uninstall\` are about Convoy itself, so they reject a NAME.
 
+## What \`lint\` reads
+
+\`lint -f FOLDER\` reads the folder as \`render\` does. It renders a chart or a kustomization, and checks the resulting objects. That needs
+\`helm\` or \`kustomize\` on your PATH. Unlike \`render\`, it also finds charts and kustomizations in the subfolders of a plain folder, so
+you can pass the root of a repository.
+
+- A folder is rendered once for each Release among the files whose \`content.path\` names it. A chart without a Release gets its default values.
+- A base, a component or a library chart in a subfolder is checked as part of the folders that use it.
+- If a render fails without a SOPS key, or without the values of \`valuesFrom\` or \`valuesSource\`, \`lint\` only warns.
+
 ## Input and output
 
 - With \`-f release.yaml -f FOLDER\`, the folder stands for the source of the Release. If it contains \`content.path\`, it is the root of the source.
