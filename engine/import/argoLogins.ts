@@ -7,7 +7,7 @@ import { below } from '../source/below.ts';
 import { isLoginType, type LoginType, problemOfUrl, type SharedLogin } from '../source/sharedLogin.ts';
 import { DEFAULT_INSTALL_NAMESPACE } from '../installation/installation.ts';
 import { toolOf } from './contained.ts';
-import { Fields } from './fields.ts';
+import { Fields, type Finding } from './fields.ts';
 import { type Foreign, type Imported, type CommandWords, createNamespaceStep } from './imported.ts';
 
 /** The logins that Argo CD has for prefixes of URLs, as they become shared ones, with those who use each. */
@@ -43,10 +43,24 @@ function addLoginsOf(one: Imported, input: readonly Foreign[], shared: Shared): 
     if (typeof url !== 'string' || (kind !== 'git' && secretRef !== undefined)) continue;
     const isSsh = parseGitUrl(url)?.protocol === 'ssh:';
     const type = url.startsWith('oci:') ? 'oci' : kind;
-    const found = secretFor(url, isSsh ? 'sshPrivateKey' : 'password', input);
+    const key = isSsh ? 'sshPrivateKey' : 'password';
+    const secrets = secretsFor(url, kind === 'chart' && type === 'oci', input);
+    const found = secrets.find(({ settings }) => settings.has(key));
+    // Argo CD looks no further than the first login.
+    for (const tried of secrets.slice(0, found && secrets.indexOf(found) + 1))
+      one.findings.push(...lostIn(tried));
     if (found === undefined) {
-      const why = `${url} needs a key: add the repository Secret of Argo CD with -f, or set secretRef`;
-      if (isSsh) one.findings.push({ field: 'its source', fate: 'edit', why });
+      const mayBePrivate = (): boolean =>
+        url.includes('<<') &&
+        input.some(({ object: other }) =>
+          settingsIn(other, 'repository', 'repo-creds')
+            .keys()
+            .some((its) => !HARMLESS.test(its)),
+        );
+      const why = isSsh
+        ? `${url} needs a key: add the repository Secret of Argo CD with -f, or set secretRef`
+        : `Argo CD may have a login for ${url}, which is computed: if it is private, set secretRef or create a shared login`;
+      if (isSsh || mayBePrivate()) one.findings.push({ field: 'its source', fate: 'edit', why });
       continue;
     }
     const name = `${found.secret.metadata.name}-login`;
@@ -59,7 +73,7 @@ function addLoginsOf(one: Imported, input: readonly Foreign[], shared: Shared): 
     ) {
       const id = type === 'git' ? name : `${name}-${type}`;
       shared.getOrInsertComputed(id, () => ({ found, type, isSsh, users: new Set() })).users.add(one);
-    } else if (kind === 'git') {
+    } else {
       source['secretRef'] = { name };
       const steps = copySteps(found.secret, { name, namespace: object.metadata.namespace ?? '' }, isSsh);
       addSteps(
@@ -69,6 +83,35 @@ function addLoginsOf(one: Imported, input: readonly Foreign[], shared: Shared): 
       );
     }
   }
+}
+
+/** The keys of a repository Secret that are no part of a login. */
+const HARMLESS =
+  /^(?:url|name|type|project|enableOCI|forceHttpBasicAuth|noProxy|depth|inheritedCreds|webhookManifestCacheWarmDisabled)$/;
+
+/** Only a password and a key for ssh are copied. */
+function lostIn({ secret, settings }: Found): Finding[] {
+  const isCopied = (key: string): boolean =>
+    key === 'sshPrivateKey' || (['username', 'password'].includes(key) && settings.has('password'));
+  const keys = [...settings.keys()].filter((key) => !HARMLESS.test(key) && !isCopied(key));
+  const why =
+    'the handover does not copy this: if the source needs it, create a Secret with the keys of Convoy, and name it in secretRef (docs/reference/source-kinds.md)';
+  return keys.length === 0
+    ? []
+    : [{ field: `Secret ${secret.metadata.name}: ${keys.join(', ')}`, fate: 'edit', why }];
+}
+
+/** What a Secret of Argo CD sets, if it has one of these types. */
+export function settingsIn(secret: KubeObject, ...types: string[]): Map<string, string> {
+  const type = secret.metadata.labels?.['argocd.argoproj.io/secret-type'] ?? '';
+  if (secret.kind !== 'Secret' || !types.includes(type)) return new Map();
+  const read = (field: string, encoding: BufferEncoding): [string, string][] =>
+    Object.entries(Fields.of(secret, '', []).textMap(field) ?? {}).map(([key, text]) => [
+      key,
+      Buffer.from(text, encoding).toString().trim(),
+    ]);
+  const all = [...read('data', 'base64'), ...read('stringData', 'utf8')];
+  return new Map(all.filter(([, text]) => text !== '' && text !== 'false'));
 }
 
 function addSteps(one: Imported, steps: readonly CommandWords[], why: string): void {
@@ -87,32 +130,36 @@ function sourcesIn(value: unknown): [LoginType, Record<string, unknown>][] {
 
 interface Found {
   secret: KubeObject;
+  settings: ReadonlyMap<string, string>;
   url: string;
   /** It is for all URLs that begin with its own. */
   isTemplate: boolean;
 }
 
-/** That of the repository itself, or else the template with the longest prefix. */
-function secretFor(url: string, key: string, input: readonly Foreign[]): Found | undefined {
+/**
+ * Those of the repository itself, and then the templates with the longest prefix.
+ * @param hasFolders the URL ends with the folders in the name of a chart
+ */
+function secretsFor(url: string, hasFolders: boolean, input: readonly Foreign[]): Found[] {
   const plain = (address: string): string =>
     address
       .toLowerCase()
       .replace(/^(?:ssh|oci):\/\/|\.git$/g, '')
       .replace(/:(?!\d)/, '/');
   const matching = input.flatMap(({ object: secret }) => {
-    const type = secret.metadata.labels?.['argocd.argoproj.io/secret-type'];
-    if (secret.kind !== 'Secret' || type === undefined) return [];
-    const [texts, data] = [Fields.of(secret['stringData'], '', []), Fields.of(secret['data'], '', [])];
-    const given = (texts.text('url') ?? Buffer.from(data.text('url') ?? '', 'base64').toString()).trim();
-    const [own, isTemplate] = [plain(given), type === 'repo-creds'];
-    const isFor = isTemplate ? own !== '' && plain(url).startsWith(own) : plain(url) === own;
+    const settings = settingsIn(secret, 'repository', 'repo-creds');
+    const given = settings.get('url');
+    if (given === undefined) return [];
+    const isTemplate = secret.metadata.labels?.['argocd.argoproj.io/secret-type'] === 'repo-creds';
+    const [own, wanted] = [plain(given).replace(/\/*$/, '/'), plain(url).replace(/\/*$/, '/')];
+    const isFor = isTemplate
+      ? wanted.startsWith(plain(given))
+      : wanted === own || (hasFolders && wanted.startsWith(own));
     // Argo CD writes a registry without a scheme.
     const whole = url.startsWith('oci:') ? given.replace(/^(?:oci:\/\/)?/, 'oci://') : given;
-    return isFor && (texts.has(key) || data.has(key))
-      ? { secret, url: whole, isTemplate, length: own.length }
-      : [];
+    return isFor ? { secret, settings, url: whole, isTemplate, length: own.length } : [];
   });
-  return matching.sort((a, b) => b.length - a.length)[0];
+  return matching.sort((a, b) => Number(a.isTemplate) - Number(b.isTemplate) || b.length - a.length);
 }
 
 /** It adds to the namespaces, since teams may move one after another. */

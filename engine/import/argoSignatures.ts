@@ -76,11 +76,7 @@ function signaturesFor(
     named.find(({ metadata }) => metadata.namespace === from) ??
     named.find((one) => valueAt(one, '/spec/signatureKeys/0') !== undefined) ??
     named[0];
-  if (project === undefined) {
-    const why = `the AppProject ${name} is not in the input: if it has signatureKeys, add it, or no signature is checked any more`;
-    spec.report('note', 'project', why);
-    return NONE;
-  }
+  if (project === undefined) return NONE;
   const own = Fields.of(project['spec'], '', []);
   if (own.has('sourceIntegrity'))
     spec.report(

@@ -41,7 +41,7 @@ const FREE_TEXT: ReadonlySet<string> = new Set([
 const SOMETIMES_READ =
   /\.(?:source|helm|kustomize|managedNamespaceMetadata|template|chart\.(?:metadata|spec\.(?:sourceRef|verify)))$/;
 const MAX_PATH = 300;
-const UNKNOWN = 'Convoy has no such setting';
+const UNKNOWN = 'Convoy has no such setting: check that the Release can do without it';
 
 /** A map in an object of another tool. It records which fields are read, so that none is dropped without a word. */
 export class Fields {
@@ -143,9 +143,9 @@ export class Fields {
       const isUnused = isInUnused || (!isOpened && SOMETIMES_READ.test(path));
       if (path.length > this.path.length + MAX_PATH)
         this.#ledger.findings.push({ field: `${path.slice(0, MAX_PATH)}…`, fate: 'edit', why: UNKNOWN });
+      // An empty map may switch something on.
       else if (isEmpty(value) && !isOpened && !isUnused)
-        // It may switch something on, but has no content that the Release would lack.
-        this.#ledger.findings.push({ field: path, fate: 'differs', why: UNKNOWN });
+        this.#ledger.findings.push({ field: path, fate: 'edit', why: UNKNOWN });
       else if (Array.isArray(value))
         value.forEach((item, index) => visit(item, `${path}[${index}]`, isUnused));
       else if (isMap(value))

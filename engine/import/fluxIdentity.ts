@@ -14,22 +14,28 @@ const CLOUDS = new Map<string, Exclude<Identity['provider'], 'Kubernetes'>>([
 
 const GUIDE = 'docs/reference/identity.md';
 
-/** Reads the two fields of a source of Flux. @param namespaces of that source, and of the Release */
+/** Reads the two fields of a source of Flux. `there` is the namespace of that source, and `here` that of the Release. */
 export function withIdentity(
   source: Source | undefined,
   spec: Fields,
-  { there, here }: Record<'there' | 'here', string>,
+  { there, here, around }: Record<'there' | 'here', string> & { around: Surroundings },
 ): Source | undefined {
-  const provider = CLOUDS.get(spec.text('provider') ?? '');
+  const named = spec.text('provider') ?? 'generic';
+  const provider = CLOUDS.get(named);
   const address = source?.oci ?? source?.chart;
   if (provider === undefined || address === undefined || problemOfRegistry(provider, address) !== undefined) {
-    const why =
-      'an identity is only for the registry of its cloud: if the source is private, name a Secret in secretRef';
-    spec.note(provider === undefined ? 'same' : 'differs', 'provider', why);
-    spec.note('differs', 'serviceAccountName', why);
+    const why = `Convoy cannot log in to this host in the same way: put a login into a Secret, and name it in secretRef (${GUIDE})`;
+    const isKept =
+      named === 'generic' ||
+      (named === 'github' && source?.git?.secretRef !== undefined) ||
+      // Flux ignores the provider of a Helm repository that is no registry.
+      source?.chart?.url.startsWith('http') === true;
+    spec.note(isKept ? 'same' : 'edit', 'provider', why);
+    spec.note('edit', 'serviceAccountName', why);
     return source;
   }
   const serviceAccountName = spec.text('serviceAccountName');
+  reportAnnotations(spec, provider, annotationsOf(serviceAccountName, there, around));
   if (serviceAccountName === undefined)
     spec.report(
       'edit',
@@ -54,21 +60,42 @@ export function withIdentity(
     : { oci: { ...source.oci, identity } };
 }
 
+/** @returns undefined if the ServiceAccount is not in the input */
+function annotationsOf(
+  name: string | undefined,
+  namespace: string | undefined,
+  { all }: Surroundings,
+): object | undefined {
+  const account = all.find(
+    ({ object: { kind, metadata } }) =>
+      kind === 'ServiceAccount' && metadata.name === name && metadata.namespace === namespace,
+  );
+  return account && (account.object.metadata.annotations ?? {});
+}
+
+function reportAnnotations(
+  holder: Fields,
+  provider: Identity['provider'],
+  annotations: object | undefined,
+): void {
+  if (annotations === undefined) return;
+  const report = (why: string): void =>
+    holder.report('edit', 'serviceAccountName', `${why}, or use secretRef (${GUIDE})`);
+  for (const name of Object.keys(annotations).filter((one) => one.includes('auth.fluxcd.io/')))
+    report(`Convoy ignores its annotation ${name}: let ${provider} trust the ServiceAccount without that`);
+  for (const { name, isOptional } of ANNOTATIONS[provider])
+    if (isOptional !== true && !(name in annotations)) report(`it lacks the annotation ${name}: add that`);
+}
+
 /** Flux tries each cloud, so only the annotations of the ServiceAccount say which one it is. */
 export function keyIdentityIn(
   decryption: Fields,
   { object }: Foreign,
-  { all }: Surroundings,
+  around: Surroundings,
 ): Identity | undefined {
   const serviceAccountName = decryption.text('serviceAccountName');
   if (serviceAccountName === undefined) return undefined;
-  const { annotations = {} } =
-    all.find(
-      ({ object: { kind, metadata } }) =>
-        kind === 'ServiceAccount' &&
-        metadata.name === serviceAccountName &&
-        metadata.namespace === object.metadata.namespace,
-    )?.object.metadata ?? {};
+  const annotations = annotationsOf(serviceAccountName, object.metadata.namespace, around) ?? {};
   const [provider, other] = [...CLOUDS.values()].filter((one) =>
     ANNOTATIONS[one].some(({ name }) => name in annotations),
   );
@@ -78,6 +105,7 @@ export function keyIdentityIn(
       'serviceAccountName',
       `the input does not say which cloud it is for: set identity.provider to AWS, Google or Azure (${GUIDE})`,
     );
+  else reportAnnotations(decryption, provider, annotations);
   // Only Google needs no annotation.
   return { provider: provider ?? 'Google', serviceAccountName };
 }

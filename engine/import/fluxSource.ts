@@ -7,6 +7,7 @@ import {
   chartSource,
   copySecretsStep,
   type Foreign,
+  ONE_HOST,
   pathOf,
   type StandIn,
   type CommandWords,
@@ -62,7 +63,7 @@ export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consum
       named.filter(({ object }) => object.metadata.namespace === namespace),
       from,
     ) ??
-    bootstrapped(kind, name, around) ??
+    bootstrapped(kind, name, around, reference) ??
     nearest(
       named.filter(({ object, file }) => file !== '' && object.metadata.uid === undefined),
       from,
@@ -165,15 +166,31 @@ function nearest(found: readonly Foreign[], { file }: Foreign): Foreign | undefi
 }
 
 /** The source that the Flux Operator makes of a FluxInstance. */
-function bootstrapped(kind: string, name: string, { all }: Surroundings): Foreign | undefined {
+function bootstrapped(
+  kind: string,
+  name: string,
+  { all }: Surroundings,
+  reference: Fields,
+): Foreign | undefined {
   for (const { object, file } of all) {
-    const sync = instanceIn(object).at('sync');
+    const instance = instanceIn(object);
+    const sync = instance.at('sync');
     if (sync.text('kind') !== kind || (sync.text('name') ?? 'flux-system') !== name) continue;
-    const secret = sync.text('pullSecret');
+    const protects = (patch: Fields): boolean =>
+      patch.at('target').text('kind') === kind &&
+      /verify|provider|secretRef|serviceAccountName/i.test(patch.text('patch') ?? '');
+    if (instance.at('kustomize').list('patches').some(protects))
+      reference.report(
+        'edit',
+        '',
+        `the FluxInstance patches a login or signatures into ${kind} ${name}: add that source from the cluster with -f`,
+      );
+    const [secret, provider] = [sync.text('pullSecret'), sync.text('provider')];
     const ref = { [kind === 'GitRepository' ? 'name' : 'tag']: sync.text('ref') };
     const made = {
       url: sync.text('url'),
       ref,
+      ...(provider !== undefined && { provider }),
       interval: sync.text('interval') ?? '1m',
       ...(secret !== undefined && { secretRef: { name: secret } }),
     };
@@ -183,7 +200,7 @@ function bootstrapped(kind: string, name: string, { all }: Surroundings): Foreig
 }
 
 /** The spec of a FluxInstance, which can also be in the values of its chart. */
-function instanceIn(object: KubeObject): Fields {
+export function instanceIn(object: KubeObject): Fields {
   const spec = Fields.of(object['spec'], '', []);
   if (object.kind === 'FluxInstance') return spec;
   const text = Fields.of(object['data'], '', []).text('values.yaml') ?? '';
@@ -243,14 +260,18 @@ function generated(
   );
 }
 
-function read({ object }: Foreign, wanted: Wanted, { from, findings }: Consumer): FluxSource | undefined {
+function read(
+  { object }: Foreign,
+  wanted: Wanted,
+  { from, around, findings }: Consumer,
+): FluxSource | undefined {
   const { kind, metadata } = object;
   const spec = Fields.of(object['spec'], `${kind} ${metadata.name}: spec`, findings);
   const [login, tls] = [spec.at('secretRef').text('name'), spec.at('certSecretRef').text('name')];
   const secret = login ?? tls;
   if (tls !== undefined && tls !== secret)
     spec.report(
-      'differs',
+      'edit',
       'certSecretRef',
       `a source has one Secret: add the keys of ${tls} to ${secret ?? ''}`,
     );
@@ -267,7 +288,7 @@ function read({ object }: Foreign, wanted: Wanted, { from, findings }: Consumer)
   const source = withIdentity(
     READERS[kind]?.(spec, secret === undefined ? undefined : { name: secret }, wanted),
     spec,
-    { there, here },
+    { there, here, around },
   );
   const interval = spec.text('interval');
   const verify = readFluxVerify(spec);
@@ -327,7 +348,7 @@ function copied(
 function noteTheRest(spec: Fields, path = ''): void {
   spec.note('same', 'timeout', 'the controller limits the time of all fetches');
   spec.note('same', 'accessFrom', 'each Release fetches its source itself');
-  spec.note('differs', 'passCredentials', 'the credentials of a repository are not sent to other hosts');
+  spec.note('edit', 'passCredentials', ONE_HOST);
   const isWhole = spec
     .texts('sparseCheckout')
     .some((folder) => `${path}/`.startsWith(`${pathOf(folder) ?? ''}/`));
@@ -336,7 +357,11 @@ function noteTheRest(spec: Fields, path = ''): void {
     'sparseCheckout',
     'all files below the path are read: leave the others out with content.exclude',
   );
-  spec.note('differs', 'proxySecretRef', 'proxies are set for the controller');
+  spec.note(
+    'edit',
+    'proxySecretRef',
+    'a source has no proxy of its own: set one for the controller (docs/operation/platforms.md)',
+  );
   spec.note('edit', 'recurseSubmodules', 'name the addresses of the submodules in content.remotes');
   spec.note('edit', 'include', 'Convoy fetches one repository: use source.flux');
 }

@@ -8,13 +8,16 @@ const NOBODY = { issuer: 'ISSUER', subject: 'SUBJECT' };
 export function readFluxVerify(spec: Fields): Verify | undefined {
   if (!spec.has('verify')) return undefined;
   const verify = spec.at('verify');
-  if (verify.text('provider') === 'notation')
+  if ((verify.text('provider') ?? 'cosign') !== 'cosign')
     verify.report(
       'edit',
       'provider',
-      'Convoy cannot verify Notation: sign with cosign too, or use source.flux',
+      'Convoy cannot verify Notation or other providers: sign with cosign too, or use source.flux',
     );
-  const object = OBJECTS[verify.text('mode') ?? ''];
+  const mode = verify.text('mode') ?? 'HEAD';
+  const object = OBJECTS[mode];
+  if (object === undefined && mode.toUpperCase() !== 'HEAD')
+    verify.report('edit', 'mode', 'Convoy does not know it, and checks the commit: set verify.object');
   const keys = verify.at('secretRef').text('name');
   const name = keys ?? verify.at('trustedRootSecretRef').text('name');
   if (keys !== undefined) verify.note('same', 'matchOIDCIdentity', 'Flux ignores it beside a Secret');

@@ -9,6 +9,7 @@ import { Fields, type Finding } from './fields.ts';
 import { withoutSecrets } from './secrets.ts';
 import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
+import { reportLostLockdown } from './fluxTenants.ts';
 import { withoutRelease, type Foreign, type Imported, type Surroundings } from './imported.ts';
 import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
 import { addLogins } from './argoLogins.ts';
@@ -90,6 +91,7 @@ export function importAll(around: Surroundings): Imported[] {
   });
   relate(all, around.all);
   addLogins(all, around.all);
+  reportLostLockdown(all, around.all);
   addDepths(all, around.all);
   const senders = around.all.filter(({ object }) => object.kind === 'Alert' || object.kind === 'AppProject');
   for (const one of all) {

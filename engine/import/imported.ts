@@ -100,6 +100,9 @@ export interface Imported {
 
 export type Made = Imported & { release: Release };
 
+export const ONE_HOST =
+  'Convoy sends a login only to the host of the repository: check that the index has its charts on that host';
+
 /** An application that cannot become a Release, because of one field or as a whole. */
 export function withoutRelease(from: Foreign, why: string, field = 'the object'): Imported {
   return { from, release: undefined, findings: [{ field, fate: 'edit', why }], steps: {} };

@@ -10,7 +10,7 @@ test.each([
     '0 to edit',
   ],
   ['url: "oci://gcr.io/shop", provider: gcp', { provider: 'Google' }, '1 to edit'],
-  ['url: "oci://registry.example/shop", provider: azure', undefined, '0 to edit'],
+  ['url: "oci://registry.example/shop", provider: azure', undefined, '1 to edit'],
 ])('A source with %s', async (spec, identity, result) => {
   const { releases, summary } = await imported({
     'cluster/a.yaml':

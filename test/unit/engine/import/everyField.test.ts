@@ -117,7 +117,7 @@ function isAccountedFor(kind: string, field: string, type = 'string'): boolean {
       const fresh = after.findings.filter(
         (one) => !before.findings.some((known) => isDeepStrictEqual(known, one)),
       );
-      if (fresh.some(({ why }) => why === 'Convoy has no such setting')) return false;
+      if (fresh.some(({ why }) => why.startsWith('Convoy has no such setting'))) return false;
       const isAbout = (path: string) =>
         `spec.${field}`.startsWith(path.replace(/^.*: /, '').replaceAll('[0]', '[]'));
       return (
