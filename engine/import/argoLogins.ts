@@ -89,10 +89,11 @@ function addLoginsOf(one: Imported, input: readonly Foreign[], shared: Shared): 
 const HARMLESS =
   /^(?:url|name|type|project|enableOCI|forceHttpBasicAuth|noProxy|depth|inheritedCreds|webhookManifestCacheWarmDisabled)$/;
 
-/** Only a password and a key for ssh are copied. */
+const COPIED = ['password', 'sshPrivateKey'];
+
 function lostIn({ secret, settings }: Found): Finding[] {
   const isCopied = (key: string): boolean =>
-    key === 'sshPrivateKey' || (['username', 'password'].includes(key) && settings.has('password'));
+    COPIED.includes(key) || (key === 'username' && COPIED.some((one) => settings.has(one)));
   const keys = [...settings.keys()].filter((key) => !HARMLESS.test(key) && !isCopied(key));
   const why =
     'the handover does not copy this: if the source needs it, create a Secret with the keys of Convoy, and name it in secretRef (docs/reference/source-kinds.md)';

@@ -81,6 +81,7 @@ test.each([
 test.each([
   ['repository', 'username: a, password: hunter2, type: git, name: a, project: a, insecure: "false"', ''],
   ['repository', 'type: git', ''],
+  ['repository', 'username: git, sshPrivateKey: hunter2', ''],
   ['repository', 'githubAppID: "1", githubAppPrivateKey: hunter2', 'githubAppID, githubAppPrivateKey'],
   ['repo-creds', 'bearerToken: hunter2', 'bearerToken'],
   ['repo-creds', 'password: hunter2, tlsClientCertKey: hunter2', 'tlsClientCertKey'],
