@@ -3,6 +3,7 @@ import { describe, keyOf } from '../../api/object.ts';
 import { count, firstLines } from '../../api/text.ts';
 import type { Fate } from '../../engine/import/fields.ts';
 import type { Imported } from '../../engine/import/imported.ts';
+import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
 export function originOf({ from: { object, file } }: Imported): string {
   return `${describe({ ...keyOf(object), group: '' })}${file === '' ? '' : ` (${file})`}`;
@@ -40,4 +41,9 @@ export function warningsOf(all: readonly Imported[]): string[] {
       const names = firstLines(applications, 3, originOf).join(', ');
       return `${count(applications.length, 'application')}, ${names}: ${sentence}`;
     });
+}
+
+/** Findings and steps quote the input. */
+export function discreet(text: string): string {
+  return withoutUrlSecrets(text).replaceAll(/ENC\[AES256_GCM,[^\s\]]*\]?/g, 'HIDDEN');
 }

@@ -2,11 +2,13 @@
 import { DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { firstLines } from '../../api/text.ts';
 import type { Imported, CommandWords } from '../../engine/import/imported.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
 import { type Automations, automationSteps, farewellOf } from './automation.ts';
 import { inCheckout } from './definitions.ts';
 import { needsEdit } from './findings.ts';
+import type { Handover, Phase } from './script.ts';
 
 const FILE = 'releases.yaml';
 
@@ -22,103 +24,141 @@ export interface Handing {
   automations?: Automations | undefined;
 }
 
-type Phase = [text: string[], steps: CommandWords[]];
-
-/** Nothing stops the other tool before the Releases have their rights and Secrets, and are checked with them. */
+/**
+ * Nothing stops the other tool before the Releases have their rights and Secrets, and are checked with them. Nothing is deleted before
+ * they have taken over.
+ */
 export function handover(
-  all: readonly Imported[],
+  imported: readonly Imported[],
   verify: CommandWords,
   { written, automations }: Handing,
-): string[] {
+): Handover {
+  const made = imported.filter((one) => (one.release ?? one.made) !== undefined);
+  // kubectl would take such a name for a flag, such as --all. No cluster has it.
+  const all = made.filter(({ from }) => !from.object.metadata.name.startsWith('-'));
   const releases = all.flatMap(({ release }) => release ?? []);
   const of = (phase: keyof Imported['steps'], some = all): CommandWords[] =>
     some.flatMap(({ steps }) => steps[phase] ?? []);
   const fromAbove = all.toSorted((a, b) => (a.depth ?? 0) - (b.depth ?? 0));
   const detach = of('detach', fromAbove);
-  const files = new Map(all.filter(needsEdit).map((one) => [one.release, written?.fileOf(one) ?? FILE]));
+  const stop = [...of('stop'), ...detach];
+  const files = new Map(made.filter(needsEdit).map((one) => [one.release, written?.fileOf(one) ?? FILE]));
+  const hasEdits = files.size > 0;
   const ordered = inOrder(releases);
   const grants = grantsFor(written === undefined ? all : [...all, written.root]);
+  const automation =
+    automations && automationSteps(all, automations, written ? inCheckout(written.folder) : 'FOLDER');
+  const words = [verify, ...of('prepare'), ...of('finish'), ...(automation ?? [])].flat();
+  const todo = [
+    ...(hasEdits || (written && needsEdit(written.root))
+      ? [`Make the edits that the comments in ${written?.folder ?? FILE} name.`]
+      : []),
+    ...PLACEHOLDERS.flatMap(([pattern, text]) => (words.some((word) => pattern.test(word)) ? text : [])),
+  ];
+  // It imports again, so it reports what you have edited since.
+  const verifying = {
+    mayDiffer: hasEdits,
+    after:
+      hasEdits &&
+      'Check that only the Releases that you have edited still need an edit, and that nothing is out of date.',
+  };
+  const unproven = all.flatMap(({ release, made: set }) =>
+    set?.kind === 'ReleaseSet' ? set : release?.spec.suspend === true ? release : [],
+  );
+  const names = firstLines(
+    unproven,
+    10,
+    ({ kind, metadata }) => `${kind} ${metadata.namespace ?? ''}/${metadata.name}`,
+  );
   const phases: Phase[] = [
-    [
-      ['Create what the Releases need.', ...(grants.length === 0 ? [] : [WHY_THIS_GRANT])],
-      [...of('prepare'), ...grants, ...(written?.root.steps.prepare ?? []), ...rightsOf(releases)],
-    ],
-    [
-      [
-        'Compare the Releases with what runs, and check the rights of their accounts. This changes nothing. Go on with those that it calls ready.',
+    {
+      text: ['Create what the Releases need.', ...(grants.length === 0 ? [] : [WHY_THIS_GRANT])],
+      before: todo.length > 0 && todo.join(' '),
+      steps: [...of('prepare'), ...grants, ...(written?.root.steps.prepare ?? []), ...rightsOf(releases)],
+    },
+    {
+      text: [
+        'Compare the Releases with what runs, and check the rights of their accounts. This changes nothing.',
       ],
-      [verify],
-    ],
-    [
-      [
-        'See what those that you have edited would change. Exit code 1 means that something would, such as the labels of Convoy.',
+      steps: [verify],
+      ...verifying,
+    },
+    {
+      text: [
+        'See what the edited Releases would change. Exit code 1 means that something would, such as the labels of Convoy.',
       ],
-      ordered.flatMap((one) => (files.has(one) ? [stepFor(one, 'diff', '-f', files.get(one) ?? FILE)] : [])),
-    ],
-    ...(written === undefined ? [] : [pushOf(written)]),
-    [
-      [
-        'Directly before the next step, compare with the cluster again: the other tool may have deployed a later version, which the',
-        'handover would take back. If that is so, make a new export if you use one, and import again.',
-      ],
-      of('stop').length === 0
-        ? []
-        : [written === undefined ? verify : [...verify, '--write', written.folder, '--check']],
-    ],
-    [
-      [
-        'Stop the other tool, so that it deletes nothing. If its objects come from Git, first make the same change there,',
-        'and remove them from Git afterwards: otherwise they come back. If they do not, save them first, to be able to go back.',
+      steps: ordered.flatMap((one) =>
+        files.has(one) ? [stepFor(one, 'diff', '-f', files.get(one) ?? FILE)] : [],
+      ),
+      mayDiffer: true,
+      after: ordered.some((one) => files.has(one)) && 'Check that you want these changes.',
+    },
+    ...(written === undefined ? [] : pushOf(written)),
+    stop.length === 0
+      ? { text: ['Stop the other tool.'], before: 'Stop the pipelines that run helm upgrade.', steps: [] }
+      : {
+          text: [
+            'Directly before the next step, compare with the cluster again: the other tool may have deployed a later version, which the',
+            'handover would take back. If that is so, make a new export if you use one, and import again.',
+          ],
+          before: BEFORE_THE_STOP,
+          steps: [written === undefined ? verify : [...verify, '--write', written.folder, '--check']],
+          ...verifying,
+        },
+    {
+      text: [
+        'Stop the other tool, so that it deletes nothing.',
         ...(detach.length === 0 ? [] : WHY_THIS_WAIT),
         ...(written === undefined
           ? []
           : ['From here on, do not run import --write again: it would suspend the Releases too.']),
       ],
-      [...of('stop'), ...detach, ...of('remove')],
-    ],
-    [
-      ['Let Convoy take the objects over.'],
-      [
+      steps: stop,
+    },
+    {
+      text: ['Let Convoy take the objects over.'],
+      steps: [
         ['kubectl', 'apply', '--server-side', '-f', written?.fileOf(written.root) ?? FILE],
         ...[...(written === undefined ? [] : [written.root.release]), ...ordered]
           .filter(({ spec }) => spec.suspend !== true)
           .map((one) => stepFor(one, 'sync', '--wait')),
       ],
-    ],
-    [
-      ['Let the image automation of Flux write to the Releases, by its update.path.'],
-      automations === undefined
-        ? []
-        : automationSteps(all, automations, written === undefined ? 'FOLDER' : inCheckout(written.folder)),
-    ],
-    [
-      [
+      after:
+        unproven.length > 0 &&
+        `Nothing has waited for sets and suspended Releases: ${names.join(', ')}. Resume or sync their Releases, and check that all are applied: kubectl convoy release get -A`,
+    },
+    { text: ['Delete the applications of the other tool. Their objects stay.'], steps: of('remove') },
+    {
+      text: ['Let the image automation of Flux write to the Releases, by its update.path.'],
+      steps: automation ?? [],
+    },
+    {
+      text: [
         "Save Helm's records for the way back, and delete them, so that nobody can uninstall the objects.",
         'The files have passwords: do not commit them.',
       ],
-      of('finish'),
+      steps: of('finish'),
+    },
+  ];
+  return {
+    opening: [
+      `These steps hand the objects over without deleting one. They expect the Releases in ${written?.folder ?? FILE}.`,
+      `A Release acts as a ServiceAccount of its namespace, by default ${DEFAULTS.serviceAccountName}, which needs the rights for its objects (docs/operation/tenancy.md).`,
+      'A private repository needs a Secret in secretRef, or a shared login.',
     ],
-  ];
-  const lines = phases
-    .filter(([, steps]) => steps.length > 0)
-    .flatMap(([[first = '', ...more], steps], index) => [
-      `${index + 1}. ${first}`,
-      ...more.map((line) => `   ${line}`),
-      ...new Set(steps.map((step) => `     ${step.map(quoted).join(' ')}`)),
-    ]);
-  return [
-    written === undefined
-      ? `To hand the objects over without deleting one, save this output as ${FILE}, and make the edits that it names.`
-      : `To hand the objects over without deleting one, first make the edits that the files in ${written.folder} name.`,
-    `A Release acts as a ServiceAccount of its namespace, by default ${DEFAULTS.serviceAccountName}, which needs the rights for its objects (docs/operation/tenancy.md).`,
-    'A private repository needs a Secret in secretRef, or a shared login.',
-    ...(lines.some((line) => line.includes('--context=CONTEXT_OF_'))
-      ? ['Replace CONTEXT_OF_NAME with the kubectl context of the Cluster NAME.']
-      : []),
-    ...lines,
-    ...farewellOf(all, automations),
-  ];
+    phases: phases.filter(({ steps, before = false }) => steps.length > 0 || before !== false),
+    closing: farewellOf(all, automations),
+  };
 }
+
+const PLACEHOLDERS: readonly (readonly [RegExp, string])[] = [
+  [/^--context=CONTEXT_OF_/, 'Replace CONTEXT_OF_NAME with the kubectl context of the Cluster NAME.'],
+  [/^FILE$/, 'Save the input of import in a file, and replace FILE with its name.'],
+  [/"\.\/FOLDER"/, 'Replace FOLDER with the folder of the Releases in Git.'],
+];
+
+const BEFORE_THE_STOP =
+  'The other tool is stopped next. If something that you do not import applies its applications from Git, make the same changes there: otherwise they come back. If they are not in Git, save them, to be able to go back.';
 
 const WHY_THIS_GRANT =
   'cluster-admin is what Argo CD and Flux usually have. To keep the Releases of a namespace inside it, give that one --grant edit.';
@@ -132,17 +172,19 @@ function stepFor({ metadata }: Release, verb: string, ...flags: string[]): Comma
   return ['kubectl', 'convoy', 'release', verb, metadata.name, '-n', metadata.namespace ?? '', ...flags];
 }
 
-function pushOf({ folder, root, fileOf }: Written): Phase {
+function pushOf({ folder, root, fileOf }: Written): Phase[] {
+  const steps = [
+    ['git', 'add', '--', folder],
+    ['git', 'commit', '-m', 'Add Releases for Convoy', '--', folder],
+    ['git', 'push'],
+  ];
   return [
-    [
-      'Bring the folder into Git. The last command shows that the root Release can read it: it lists the Releases, and exits with 1.',
-    ],
-    [
-      ['git', 'add', '--', folder],
-      ['git', 'commit', '-m', 'Add Releases for Convoy', '--', folder],
-      ['git', 'push'],
-      stepFor(root.release, 'diff', '-f', fileOf(root)),
-    ],
+    { text: ['Bring the folder into Git.'], steps },
+    {
+      text: ['See that the root Release can read it. This lists the Releases, and exits with 1.'],
+      steps: [stepFor(root.release, 'diff', '-f', fileOf(root))],
+      mayDiffer: true,
+    },
   ];
 }
 
@@ -203,11 +245,4 @@ function rightsOf(releases: readonly Release[]): CommandWords[] {
       ];
     },
   );
-}
-
-function quoted(word: string, index: number, { [index + 1]: next }: CommandWords): string {
-  const isOperator =
-    (word === '|' && next === 'kubectl') ||
-    (word === '>' && /^(?:\.\.\/)?[\w.-]+\.(?:json|yaml)$/.test(next ?? ''));
-  return /^[\w./:=,@-]+$/.test(word) || isOperator ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import { importHelm } from '../../engine/import/helm.ts';
 import { Fields } from '../../engine/import/fields.ts';
 import { orderByWaves } from '../../engine/import/syncWaves.ts';
@@ -12,6 +13,7 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { readFiles } from '../offline/readFiles.ts';
 import { withSession } from '../../client/session/session.ts';
 import { printable } from '../../client/text/text.ts';
+import { messageOf } from '../../runtime/web/errors.ts';
 import { type Automations, automationsIn } from './automation.ts';
 import { Definitions } from './definitions.ts';
 import { checkExports } from './exports.ts';
@@ -23,8 +25,10 @@ import { objectsIn } from './input.ts';
 import { followed, type Input } from './follow.ts';
 import { progressOn } from './progress.ts';
 import { isA } from '../offline/diskTree.ts';
-import { lossesOf, needsEdit, tally, warningsOf } from './findings.ts';
-import { discreet, importText } from './output.ts';
+import { discreet, lossesOf, needsEdit, tally, warningsOf } from './findings.ts';
+import { handover } from './handover.ts';
+import { importText } from './output.ts';
+import { scriptOf } from './script.ts';
 
 /**
  * `import -f FILE…` and `import helm/NAME`: prints Releases for the applications of other tools, or writes them to a folder.
@@ -58,13 +62,11 @@ export const importCommand: Command = async (call) => {
       : await (await import('./folder/write.ts')).writeFolder(flags.write, found, call);
   const all = flags.verify ? await (await import('./verifyAll.ts')).verifyAll(found.all, call) : found.all;
   // The steps name the files of what was imported, not of what --verify has found.
-  if (!flags.check)
-    io.stdout.write(
-      await importText(written ? found.all : all, verifyCommand(call), {
-        written,
-        automations: found.automations,
-      }),
-    );
+  const [shown, handing] = [written ? found.all : all, { written, automations: found.automations }];
+  const listed = flags.handover === undefined ? verifyCommand(call) : undefined;
+  if (!flags.check) io.stdout.write(await importText(shown, listed, handing));
+  if (!flags.check && !isEmpty && flags.handover !== undefined)
+    await writeScript(flags.handover, scriptOf(handover(shown, verifyCommand(call), handing), flags));
   const summary = flags.check ? (found.exports?.lines ?? []) : await originLines(found.all, io.env);
   io.stderr.write(summary.map((line) => `${printable(line)}\n`).join(''));
   if (!flags.check || flags.strict || flags.verify || written === undefined)
@@ -81,6 +83,15 @@ export const importCommand: Command = async (call) => {
     (flags.verify && [...made, ...sets].some(needsEdit));
   return made.length + sets.length === 0 || hasFailed ? 1 : 0;
 };
+
+async function writeScript(file: string, text: string): Promise<void> {
+  await writeFile(file, text, { mode: 0o755 }).catch((error: unknown) => {
+    throw new CliProblem(`cannot write the handover to ${file}`, {
+      why: [messageOf(error)],
+      hints: ['give --handover a file in a folder that exists'],
+    });
+  });
+}
 
 /** What the input gives. */
 interface Found {

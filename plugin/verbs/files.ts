@@ -58,6 +58,7 @@ export const FILES_VERBS: readonly Verb[] = [
       'variables',
       'sets',
       'write',
+      'handover',
       'check',
       'prune',
       'strict',

@@ -94,7 +94,7 @@ test.for([
     expect(Object.keys(before).filter((key) => key.startsWith('Pod '))).toHaveLength(4);
 
     const steps = commandsIn(GUIDE, 'The steps');
-    const untilImport = steps.slice(0, steps.findIndex((one) => one.endsWith('handover.txt')) + 1);
+    const untilImport = steps.slice(0, steps.findIndex((one) => one.endsWith('handover.sh')) + 1);
     await runAll(
       given,
       untilImport.map((one) => one.replace(' --write', `${flag} --write`)),

@@ -63,7 +63,7 @@ test.for([
   const before = await factsOf(plane);
 
   await shell('kubectl -n argocd get applications,applicationsets -o yaml > applications.yaml');
-  await shell(`kubectl convoy import -f applications.yaml${flag} > handover.txt || [ $? = 1 ]`);
+  await shell(`kubectl convoy import -f applications.yaml${flag} --handover handover.sh || [ $? = 1 ]`);
   const printed = await printedCommands(given);
   await runAll(
     given,

@@ -96,10 +96,11 @@ export function commandsIn(page: string, heading: string): string[] {
     .flatMap(({ text }) => text.trim().split(/\n\s*/));
 }
 
-/** The commands that `import --write` has printed. */
+/** The commands of the script that `import` has written. */
 export async function printedCommands({ clone }: Setting): Promise<string[]> {
-  const text = await readFile(join(clone, 'handover.txt'), 'utf8');
-  return [...text.matchAll(/^# {6}(\S.*)/gm)].map(([, command = '']) => command);
+  const text = await readFile(join(clone, 'handover.sh'), 'utf8');
+  const lines = text.matchAll(/^skip \d+ \|\| (?!pause )(.*?)(?: >\/dev\/null)?(?: \|\| \[ \$\? = 1 \])?$/gm);
+  return [...lines].map(([, command = '']) => command);
 }
 
 /** `diff` exits with 1 if it finds a difference. */
