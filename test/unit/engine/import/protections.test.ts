@@ -130,12 +130,8 @@ test.each([
 
 const kustomization = (kind: string, more = '') =>
   flux('kustomize', 'Kustomization', `sourceRef: {kind: ${kind}, name: shop}, ${more}`);
-const helmRelease = (more = '') =>
-  flux(
-    'helm',
-    'HelmRelease',
-    `chart: {spec: {chart: a, sourceRef: {kind: HelmRepository, name: shop}}}, ${more}`,
-  );
+const helmRelease = (more = '', kind = 'HelmRepository') =>
+  flux('helm', 'HelmRelease', `chart: {spec: {chart: a, sourceRef: {kind: ${kind}, name: shop}}}, ${more}`);
 const HTTPS = 'url: "https://a.example/a"';
 const SECRET = 'secretRef: {name: a}';
 
@@ -174,11 +170,18 @@ test.each([
   ['upgrade: {disableTakeOwnership: true}', 'spec.upgrade.disableTakeOwnership'],
   ['uninstall: {deletionPropagation: orphan}', 'spec.uninstall.deletionPropagation'],
   ['uninstall: {deletionPropagation: foreground}', ''],
-  ['test: {enable: true}, upgrade: {remediation: {retries: 3}}', 'spec.test'],
-  ['test: {enable: true, ignoreFailures: true}, upgrade: {remediation: {retries: 3}}', ''],
-  ['test: {enable: true}', ''],
 ])('A HelmRelease with %s needs an edit for "%s"', (spec, field) => {
   expect(editsOf(flux('source', 'HelmRepository', HTTPS), helmRelease(spec))).toBe(field);
+});
+
+test.each([
+  ['GitRepository', 'enable: true', 3, 'spec.test'],
+  ['GitRepository', 'enable: true, ignoreFailures: true', 3, ''],
+  ['GitRepository', 'enable: true', 0, ''],
+  ['HelmRepository', 'enable: true', 3, ''],
+])('Tests of a chart in a %s with %s and %i retries need an edit for "%s"', (kind, spec, retries, field) => {
+  const chart = helmRelease(`test: {${spec}}, upgrade: {remediation: {retries: ${retries}}}`, kind);
+  expect(editsOf(flux('source', kind, HTTPS), chart)).toBe(field);
 });
 
 const instance = (sync: string, more = '') =>
