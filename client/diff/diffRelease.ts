@@ -68,7 +68,7 @@ export interface ReleasePreview extends Upcoming, Pick<DiffReport, 'notes' | 'ga
 /** @throws like diffRelease */
 export async function previewRelease(
   { session, target }: Sessions,
-  { release, local, stored, notes, isAlone = false }: DiffInput,
+  { release, local, stored, notes, isAlone = false, asksAboutLosses = false }: DiffInput,
   onProgress: OnProgress,
 ): Promise<ReleasePreview> {
   const discovery = new Discovery(target.transport);
@@ -93,6 +93,7 @@ export async function previewRelease(
     home: session.client,
     ...{ release, render, plan, inventory },
     isGoingBack: stored !== undefined,
+    guardsValues: !asksAboutLosses,
     known: inventory?.uids() ?? new Set(),
     signal: new AbortController().signal,
     onTested: () => onProgress(++tested, all),

@@ -15,6 +15,8 @@ export interface DiffInput {
   notes: string[];
   /** No other Release is about to install a kind that it lacks. */
   isAlone?: boolean;
+  /** The caller asks about the values that an adoption would lose, and then allows it. */
+  asksAboutLosses?: boolean;
 }
 
 /** The Release with its own source, or with a stored render. */

@@ -47,7 +47,7 @@ export async function renderAlone(
   const render = (): Promise<OfflineRender> => renderContentOffline(release, input, { standInsFor: own });
   const first = await render();
   // Only a chart has an `output`, and only a chart can have random values. A second render shows which they are.
-  const second = 'output' in first.helmAction ? await render() : undefined;
+  const second = first.render?.output === undefined ? undefined : await render();
   const { objects: whole, leftOut } = first.objects(options);
   const objects = second === undefined ? whole : steadyObjects(whole, second.objects(options).objects);
   const hasRandomValues = !sameJson(whole, objects);

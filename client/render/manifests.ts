@@ -6,7 +6,7 @@ import type { SourceArchive, SourceFile, TextFile } from '../../engine/source/fi
 import type { FetchedVariables } from '../../engine/source/variables.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import type { ChartContext } from '../../source/chart/build.ts';
+import type { BuiltChart, ChartContext } from '../../source/chart/build.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
 import { CliProblem } from '../base/problem.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
@@ -23,7 +23,7 @@ export interface Content {
   inputs?: Record<string, string>;
 }
 
-export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide' | 'repeatable'> {
+export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide' | 'repeatable' | 'overwritten'> {
   /** Reads the stored outputs of charts. */
   home: KubeClient;
   variables: FetchedVariables;
@@ -36,6 +36,7 @@ export interface Manifests {
   /** Makes them again, with other values in place of those from Secrets. */
   blind: () => Promise<{ texts: readonly TextFile[] }>;
   chart: ChartTexts | undefined;
+  render: BuiltChart['render'] | undefined;
 }
 
 export interface ChartTexts {
@@ -61,7 +62,11 @@ export async function manifestsFor(
   );
   const blind = async (of = release, isForNotes = false): Promise<{ texts: readonly TextFile[] }> => {
     const others = maskedInput({ files, archives, parts }, input);
-    const { texts } = await runPipeline(of, others, { ...context, blind: made.helmAction, isForNotes });
+    const { texts } = await runPipeline(of, others, {
+      ...context,
+      blind: made.render ?? { revision: 1 },
+      isForNotes,
+    });
     return { texts };
   };
   const notes: ChartTexts['notes'] = async (secrets) => {
@@ -75,6 +80,7 @@ export async function manifestsFor(
     source: { texts: made.texts },
     notes: made.notes,
     blind,
+    render: made.render,
     chart: made.about && { title: made.about.title, looksUp: made.about.looksUp, notes },
   };
 }

@@ -5,11 +5,10 @@ import {
   type SourceFile,
   type TextFile,
 } from '../../engine/source/files.ts';
-import type { ChartContext } from '../../source/chart/build.ts';
+import type { BuiltChart, ChartContext } from '../../source/chart/build.ts';
 import { chartSteps } from '../../source/chart/steps.ts';
 import { build } from '../../source/pipeline/build.ts';
 import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
-import type { HelmAction } from '../../engine/objects/kubeObject.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
 import { type Budget, budgetOf, withBudget } from '../../source/programs/budget.ts';
 import { usageProblem } from '../base/problem.ts';
@@ -44,7 +43,8 @@ export async function runPipeline(
 ): Promise<{
   texts: TextFile[];
   notes: string[];
-  helmAction: HelmAction;
+  /** Undefined unless it is a chart. */
+  render: BuiltChart['render'] | undefined;
   decrypted: string[];
   missingTypes: string[];
   about: About | undefined;
@@ -75,7 +75,7 @@ export async function runPipeline(
       about: chart?.about,
       notes: chart?.notes ?? [],
       missingTypes: chart?.missingTypes ?? [],
-      helmAction: chart?.render ?? { revision: 1 },
+      render: chart?.render,
     };
   });
 }

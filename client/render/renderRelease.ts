@@ -26,12 +26,13 @@ import { Discovery } from '../../kube/discovery/discovery.ts';
 import { CliProblem } from '../base/problem.ts';
 import { missingRight, rightText } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
-import { type ChartTexts, type Content, manifestsFor } from './manifests.ts';
+import { type ChartTexts, type Content, type Manifests, manifestsFor } from './manifests.ts';
 import { seesCluster } from '../../engine/source/contentType.ts';
 import { fetchContent } from './fetchContent.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
 import { decryptedTexts, ownKeys, isAboutOwnKeys } from './ownKeys.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
+import { overwrittenOn } from '../../apply/live/overwritten.ts';
 
 /** Where a Release is read and rendered. */
 export interface RenderPlace {
@@ -53,8 +54,6 @@ export function homeOf(session: Session, { spec }: Release): RenderPlace {
 export interface LocalSource {
   texts: readonly TextFile[];
   contents: readonly Content[];
-  /** What the user should know about them. */
-  notes: readonly string[];
 }
 
 /** A render, and which parts of it come from Secrets. */
@@ -116,15 +115,26 @@ export async function renderRelease(
     hide(decryption.secrets);
     return renderJobOf(release, { source: { texts }, variables }, scopesOf(served));
   };
-  const { made, result } = await withoutValues(secrets, async () => {
-    const all = await explained(
-      release,
-      Promise.all(contents.map((content) => manifestsFor(content, input))),
-    );
-    const outcome = rendered(await jobOf(all.map(({ source }) => source)), known);
-    await refuseUnknown(discovery, outcome);
-    return { made: all, result: outcome };
-  });
+  const make = (overwritten: string[]): Promise<{ made: Manifests[]; result: RenderResult }> =>
+    withoutValues(secrets, async () => {
+      const all = await explained(
+        release,
+        Promise.all(contents.map((content) => manifestsFor(content, { ...input, overwritten }))),
+      );
+      const outcome = rendered(await jobOf(all.map(({ source }) => source)), known);
+      await refuseUnknown(discovery, outcome);
+      return { made: all, result: outcome };
+    });
+  const first = await make([]);
+  const chart = first.made[0]?.render;
+  const edited =
+    cluster === undefined || chart?.output === undefined
+      ? []
+      : await overwrittenOn(cluster.client, release, {
+          objects: releaseRenderOf(first.result).objects,
+          chart,
+        });
+  const { made, result } = edited.length === 0 ? first : await make(edited.flatMap(({ keys }) => keys));
   const blind =
     secrets.length === 0
       ? result
@@ -136,7 +146,7 @@ export async function renderRelease(
     chart: made[0]?.chart,
     inputs: { ...inputs, ...contents[0]?.inputs },
     listed: secretValuesOf({ text: result.canonical, hidden: [] }),
-    notes: [...(local?.notes ?? []), ...made.flatMap(({ notes }) => notes)],
+    notes: made.flatMap(({ notes }) => notes),
   };
 }
 

@@ -15,9 +15,9 @@ const AT_ONCE = 8;
 
 export interface TurningRed {
   release: Release;
-  /** False if the health of its objects could not be determined. */
+  /** False if that could not be determined. */
   isKnown: boolean;
-  /** A line for each object that is not healthy, or why that is not known. */
+  /** A line for each cause, such as an object that is not healthy, or for why that is not known. */
   lines: string[];
 }
 

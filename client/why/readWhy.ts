@@ -43,7 +43,7 @@ export async function readWhy(
     ...(await leftNamespaces(session, release)),
     ...(leftData === undefined ? [] : await (await import('./leftData.ts')).leftDataLines(session, leftData)),
   ];
-  const report = { ...known, warnings: [...known.warnings, ...left] };
+  const report = { ...known, warnings: left };
   if (report.objects.length === 0) return report;
   const hide = await hidingFor(session, release);
   return await withTarget(session, release, (target) => withPods(target, report, { logs, hide })).catch(

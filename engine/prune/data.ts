@@ -7,6 +7,7 @@ import type { Release } from '../../api/release.ts';
 import { managedFieldsOf } from '../drift/mark.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
 import { isKnownAsNoData, isNamedLikeData, isWellKnownDatabase } from './dataKinds.ts';
+import { ALL_SECRETS } from '../../api/limits.ts';
 
 export type Data =
   /** A claim, a volume, or what would take a claim along. */
@@ -17,9 +18,6 @@ export type Data =
   | 'Unknown'
   /** A Secret that no source can bring back, or what would take one along. */
   | 'Secret';
-
-/** In `steadySecrets`. */
-export const ALL_SECRETS = '*';
 
 export function isCustom({ group }: Pick<ObjectKey, 'group'>): boolean {
   return !isBuiltInGroup(group) && group !== GROUP;

@@ -1,6 +1,6 @@
 // What a status keeps when its target is another one (docs/reference/hooks.md, "Which hooks run").
 import type { JobRecord, ReleaseStatus } from '../../api/release.ts';
-import { defined } from '../objects/value.ts';
+import { defined, omit } from '../objects/value.ts';
 import { withoutInstallation } from './installation.ts';
 import { lastHooksIn } from './stranded.ts';
 
@@ -11,10 +11,15 @@ export function withNewTarget(status: ReleaseStatus, state: 'Empty' | 'Data'): R
   const failedHook = status.arrival?.state === 'Checkpoint' ? failedHookIn(status) : undefined;
   const jobs = state === 'Data' ? jobsOfAllVersions(status) : [];
   return {
-    ...withoutInstallation(status),
+    ...withoutInstallation(state === 'Data' ? asRestored(status) : omit(status, 'afterRestore')),
     ...(jobs.length > 0 && { jobs }),
     arrival: defined({ state, failedHook: failedHook ?? status.arrival?.failedHook }),
   };
+}
+
+/** The status that asks whether the restore has brought back what the hooks of a chart had made. */
+export function asRestored(status: ReleaseStatus): ReleaseStatus {
+  return status.chart === undefined ? status : { ...status, afterRestore: {} };
 }
 
 /** A Job that no version has changed has run on the data of each of them, and may be one that fills it. */

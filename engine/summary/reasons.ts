@@ -86,6 +86,7 @@ const MEANINGS: Readonly<Record<ReadyReason, Meaning>> = {
   AssessmentUnknown: { state: 'Unknown', cause: 'Assessment', failure: 'No', final: 'No', fleet: 'No' },
   PruneFailed: { state: 'Failed', cause: 'Prune', failure: 'Yes', final: 'No', fleet: 'No' },
   PruneUndecided: { state: 'Waiting', cause: 'Prune', failure: 'ForCommands', final: 'No', fleet: 'No' },
+  HooksNeeded: { state: 'Waiting', cause: 'Hook', failure: 'ForCommands', final: 'No', fleet: 'No' },
   UnexpectedError: { state: 'Failed', cause: 'Controller', failure: 'Yes', final: 'No', fleet: 'No' },
 };
 

@@ -219,7 +219,7 @@ spec:
                                 maxLength: 64
                               successor:
                                 type: string
-                                description: A new custom resource in the render that may not be able to make its Secret while the object exists.
+                                description: A custom resource in the render that may not be able to make its Secret while the object exists. The Release is then not ready.
                                 maxLength: 1024
                               users:
                                 type: array

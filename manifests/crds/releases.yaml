@@ -531,7 +531,7 @@ spec:
                         - kustomize
                         - helm
                         - auto
-                      description: "The format of the content. auto: a kustomization if the folder has one, a chart if it has a Chart.yaml, otherwise plain YAML. Default: yaml."
+                      description: "The format of the content. auto: a kustomization if the folder has one, a chart if it has a Chart.yaml, otherwise plain YAML. Default: auto."
                     include:
                       type: array
                       items:
@@ -2982,6 +2982,36 @@ spec:
                       type: string
                       description: The installation whose install was the last to begin, until an upgrade begins.
                       maxLength: 317
+                    madeByInstall:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - group
+                          - kind
+                          - namespace
+                          - name
+                        properties:
+                          group:
+                            type: string
+                            description: Its API group.
+                            maxLength: 253
+                          kind:
+                            type: string
+                            description: Its kind.
+                            maxLength: 63
+                          namespace:
+                            type: string
+                            description: Its namespace.
+                            maxLength: 63
+                          name:
+                            type: string
+                            description: Its name.
+                            maxLength: 253
+                        description: An object.
+                      description: The objects that hooks of the install have made, and that no upgrade makes again.
+                      maxItems: 100
+                      x-kubernetes-list-type: atomic
                     rerender:
                       type: string
                       description: The last sync request that asked to render the chart again.
@@ -3104,6 +3134,24 @@ spec:
                             description: The Secrets whose values come from the input alone. All others count as generated or looked up, and so as data.
                             maxItems: 100
                             x-kubernetes-list-type: atomic
+                          generated:
+                            type: array
+                            items:
+                              type: string
+                              description: The name of a Secret, a slash and the key; or * for all.
+                              maxLength: 507
+                            description: The keys of Secrets that the chart generates or looks up. Going back keeps their live values.
+                            maxItems: 256
+                            x-kubernetes-list-type: atomic
+                          renewed:
+                            type: array
+                            items:
+                              type: string
+                              description: The name of a Secret, a slash and the key; or * for all.
+                              maxLength: 507
+                            description: Those of them that --rerender has replaced. Going back undoes that.
+                            maxItems: 256
+                            x-kubernetes-list-type: atomic
                           missingTypes:
                             type: array
                             items:
@@ -3183,6 +3231,37 @@ spec:
                           maxLength: 253
                       description: A hook that had failed before the backup. Its version waits for a sync request.
                   description: "After a restore or in a new namespace, until a version is applied: what is known so far."
+                afterRestore:
+                  type: object
+                  properties:
+                    missing:
+                      type: array
+                      items:
+                        type: string
+                        description: An object.
+                        maxLength: 1024
+                      description: The objects of hooks that do not exist. A sync request makes them.
+                      maxItems: 100
+                      x-kubernetes-list-type: atomic
+                    unfilled:
+                      type: array
+                      items:
+                        type: string
+                        description: An object.
+                        maxLength: 1024
+                      description: The new webhook configurations without a certificate. A sync request runs the hooks.
+                      maxItems: 100
+                      x-kubernetes-list-type: atomic
+                    ofInstall:
+                      type: array
+                      items:
+                        type: string
+                        description: An object.
+                        maxLength: 1024
+                      description: The missing objects that only the install has made.
+                      maxItems: 100
+                      x-kubernetes-list-type: atomic
+                  description: After a restore, until all is there that the chart's hooks had made.
                 copiedFrom:
                   type: object
                   required:
@@ -3852,7 +3931,7 @@ spec:
                             maxLength: 64
                           successor:
                             type: string
-                            description: A new custom resource in the render that may not be able to make its Secret while the object exists.
+                            description: A custom resource in the render that may not be able to make its Secret while the object exists. The Release is then not ready.
                             maxLength: 1024
                           users:
                             type: array

@@ -84,7 +84,13 @@ export async function printDifference(
     const makesNamespace = flags.createNamespace && release.spec.targetNamespace === undefined;
     const previewed = makesNamespace ? { ...release, spec: { ...release.spec, syncPolicy } } : release;
     const session = asIfUploaded(home, uploads);
-    const input = { release: previewed, local: undefined, notes, isAlone: all.length === 1 };
+    const input = {
+      release: previewed,
+      local: undefined,
+      notes,
+      isAlone: all.length === 1,
+      asksAboutLosses: true,
+    };
     await withTarget(session, release, async (target) => {
       const preview = await previewRelease({ session, target }, input, () => undefined);
       const report = reportOf(preview);

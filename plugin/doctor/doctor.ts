@@ -12,7 +12,7 @@ import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
 import { storedFormatOf } from '../../engine/installation/storedFormat.ts';
 import { leftDataFindings } from './leftData.ts';
-import { TO_STAY_READY, turningRedTexts } from '../install/turningRed.ts';
+import { turningRedTexts } from '../install/turningRed.ts';
 
 const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS, ...SHARING_CHECKS };
 
@@ -31,7 +31,9 @@ export const doctor: Command = async (call) => {
     findings: run(facts),
   }));
   results.push({ check: 'data has a Release', findings: left });
-  const unready = red.flatMap(({ what, objects }) => warning(what, [TO_STAY_READY], objects.join('\n')));
+  const unready = red.flatMap(({ releases, fix }) =>
+    releases.flatMap(({ what, objects }) => warning(what, [fix], objects.join('\n'))),
+  );
   if (unready.length > 0) results.push({ check: 'Releases stay ready', findings: unready });
   const findings = results.flatMap((result) => result.findings);
   const passed = results.filter((result) => result.findings.length === 0).length;

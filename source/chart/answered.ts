@@ -43,7 +43,9 @@ export async function answered(
       const { wanted } = outcome;
       if (cluster === undefined) running = [];
       else
-        running = await (step.earlier === undefined ? objectsOn(cluster, wanted) : editedOn(cluster, wanted));
+        running = await (step.earlier === undefined
+          ? objectsOn(cluster, wanted)
+          : editedOn(cluster, wanted, step.earlier.overwritten));
       continue;
     }
     if (cluster === undefined || count >= MAX_LOOKUPS || performance.now() - startedMs > MAX_MS)

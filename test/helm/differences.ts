@@ -79,6 +79,15 @@ export const DIFFERENCES: readonly Difference[] = [
       ),
   },
   {
+    row: [
+      'an upgrade has random values in a Secret or ConfigMap',
+      'makes new ones',
+      '[keeps the live ones](#generated-values)',
+    ],
+    explains: ({ fact, convoy, past }) =>
+      fact.endsWith(' random') && convoy !== undefined && convoy === past.at(-2)?.facts[fact],
+  },
+  {
     row: ['a takeover with another chart or other values', 'makes new random values', 'keeps them'],
     explains: ({ fact, helm, convoy, past }) => {
       const at = past.findIndex(({ step }) => step.is === 'takeover');
@@ -116,7 +125,7 @@ export const DIFFERENCES: readonly Difference[] = [
   { row: ['a hook has `keep`', 'recreates it', 'updates it'] },
   {
     row: [
-      'you edit a value that the chart does not look up',
+      'you edit a value that the chart neither generates nor looks up',
       'leaves it until the next upgrade',
       '[corrects it](drift.md)',
     ],

@@ -62,8 +62,6 @@ class Team {
   #isQuiet = false;
   /** A hook of the version in the spec fails whenever it runs. */
   #failure: Failure | undefined;
-  /** The password is a rotated one, and the Secret that had the record of that was not restored. */
-  #isRotationLost = false;
 
   constructor(releases: Releases, application: Application, target: string) {
     this.#releases = releases;
@@ -102,13 +100,11 @@ class Team {
       const { history = [] } = (await this.#releases.get()).status ?? {};
       await this.#releases.patch({ spec: { pin: { history: history.at(-1)?.number } } });
       this.#isPinned = true;
-      if (this.#isRotationLost) await this.#rotateAgain();
     },
     rotation: async () => {
       const before = (await this.#releases.get()).status?.lastSuccessful?.renderRef;
       const password = `rotated-${(this.#latest += 1)}`;
       await this.#editSecret({ password }, 'kubectl-patch');
-      this.#isRotationLost = false;
       if (this.#data !== undefined) this.#data = { ...this.#data, password };
       if (!this.#isPinned)
         await this.#releases.until(({ status }) => status?.lastSuccessful?.renderRef !== before);
@@ -149,7 +145,6 @@ class Team {
         this.#only(({ metadata }) => !/^(?:db$|data|settings)/.test(metadata.name)),
       );
       this.#returnToBackup();
-      this.#isRotationLost = this.#saved.data?.password.startsWith('rotated-') === true;
       this.#data = undefined;
       this.#isQuiet = false;
     },
@@ -191,13 +186,6 @@ class Team {
     await this.#deploy((this.#latest += 1));
     await this.#releases.patch({ spec: { pin: null } });
     this.#isPinned = false;
-  }
-
-  /** Going back may undo a rotation whose record is lost. The team follows docs/operation/backup-contents.md, "Known cases". */
-  async #rotateAgain(): Promise<void> {
-    await this.#settled();
-    await this.#editSecret({ password: this.#data?.password }, 'kubectl-patch');
-    this.#isRotationLost = false;
   }
 
   async #install(version: number): Promise<void> {

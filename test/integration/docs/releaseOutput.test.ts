@@ -16,6 +16,7 @@ import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../s
 import { useConvoy } from '../plugin/plugin.ts';
 import { expectRecorded } from './recorded.ts';
 import { defineKind } from '../../support/customKinds.ts';
+import { chartArchive, hookObject } from '../../sources/chart.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -124,6 +125,21 @@ const CAUSES: Readonly<Record<TroubleReason, () => Promise<unknown>>> = {
   OwnershipConflict: async () => {
     await healthy(SETTINGS, {}, 'platform');
     await create(SETTINGS);
+  },
+  HooksNeeded: async () => {
+    const chart = chartArchive(
+      `${SETTINGS}\n---\n${hookObject('ConfigMap', 'rules', 'post-install,post-upgrade')}`,
+    );
+    const source = { metadata: { name: 'chart' }, binaryData: { 'chart.tgz': chart.toString('base64') } };
+    await cluster.api.must('POST', core('configmaps'), source);
+    await createRelease(cluster.api, { ...at(), spec: { source: { configMap: { name: 'chart' } } } });
+    await waitForReady(cluster.api, at(), 'Applied');
+    await cluster.api.must('DELETE', core('configmaps/rules'));
+    // As a restore leaves it.
+    await cluster.api.must('PATCH', `${releasesPath(namespace())}/shop/status`, {
+      status: { arrival: { state: 'Checkpoint' } },
+    });
+    await change({ interval: '1h' });
   },
   Pinned: async () => {
     await healthy(SETTINGS, { failurePolicy: { rollback: 'Never' } });

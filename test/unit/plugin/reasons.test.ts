@@ -44,6 +44,7 @@ OrderInvalid           failed       failed       failed       Failed       later
 ClusterUnavailable     failed       failed       progressing  -            -            bad
 PruneFailed            failed       failed       failed       Failed       -            bad
 PruneUndecided         failed       failed       progressing  Pending      -            warn
+HooksNeeded            failed       failed       progressing  Pending      -            warn
 Suspended              running      running      progressing  -            -            warn
 UnexpectedError        failed       failed       failed       Failed       -            bad
 `;

@@ -1,12 +1,11 @@
 // What the drawn losses do not draw: failed hooks, copies, and records that come too late.
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { EDITED_KEYS } from '../../../../api/annotations.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import type { ReleaseSpec } from '../../../../api/release.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
 import { orphan } from '../../../helm/losses.ts';
-import { createChart, hookJob, setRound } from '../../../sources/chart.ts';
+import { createChart, hookJob, hookObject, setRound } from '../../../sources/chart.ts';
 import { type Backup, backUpNamespace, restore } from '../../../support/backup.ts';
 import { commandsIn, readPage } from '../../../support/pages.ts';
 import { readyMessage } from '../../../support/releases.ts';
@@ -68,9 +67,6 @@ test('Going back keeps a rotated password that Convoy has applied, and takes bac
   await releases.ready('Applied');
   await kubectl('patch secret db -p {"stringData":{"password":"rotated"}}');
   await releases.until(({ status }) => status?.history?.[0]?.number === 3);
-  expect((await releases.find('secrets/db'))?.metadata.annotations).toMatchObject({
-    [EDITED_KEYS]: 'password',
-  });
   const preview = await useConvoy(cluster)(['release', 'diff', 'app', '--to', '1', '-n', releases.namespace]);
   expect(preview.stdout).toMatch(/round.*\(would change\)|^\+.*round/m);
   expect(preview.stdout).not.toMatch(/^[+-].*password/m);
@@ -114,7 +110,7 @@ test('A lost Release whose post-install hook has failed runs that hook again', a
   expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Succeeded' }]);
 });
 
-test('The steps of the manual restore into the same namespace', LONG_ONLY, async () => {
+test('The steps of the manual restore into the same namespace', async () => {
   const labelled = (text: string) =>
     text.replace('metadata: {name', 'metadata: {labels: {app.kubernetes.io/name: shop}, name');
   await createChart(
@@ -131,15 +127,15 @@ test('The steps of the manual restore into the same namespace', LONG_ONLY, async
   await kubectl('patch secret db -p {"stringData":{"password":"rotated"}}');
   await releases.until(({ status }) => status?.history?.[0]?.number === 2);
   await setRound(releases, 2);
-  const { spec } = await releases.ready('Applied');
+  await releases.ready('Applied');
   await kubectl('delete jobs --all');
 
   const [section = ''] =
     readPage('docs/operation/backup.md').split('## Restore into the same namespace')[1]?.split('\n## ') ?? [];
   const lines = commandsIn(section).flatMap(({ text }) => text.trim().split(/\n\s*/));
-  expect(lines).toHaveLength(5);
+  expect(lines).toHaveLength(4);
   for (const line of lines) {
-    const words = line.replace('release shop', 'release app').match(/'[^']*'|\S+/g) ?? [];
+    const words = line.split(' ');
     if (line.startsWith('velero '))
       await restore(
         cluster,
@@ -147,14 +143,11 @@ test('The steps of the manual restore into the same namespace', LONG_ONLY, async
           line.includes(`name=${one.metadata.labels?.['app.kubernetes.io/name']} `) ? one : [],
         ),
       );
-    else if (line.endsWith('shop.yaml')) await releases.create(spec);
-    else
-      await cluster.kubectl(
-        '-n',
-        releases.namespace,
-        ...words.slice(3).map((word) => word.replaceAll("'", '')),
-      );
+    else if (line.includes(' suspend ')) await releases.suspend();
+    else if (line.includes(' resume ')) await releases.patch({ spec: { suspend: null } });
+    else await kubectl(words.slice(3).join(' '));
   }
+  await releases.event('Warning', 'TargetReplaced', 'upgrades it, with its hooks');
   await releases.ready('Applied');
   expect([await valueOf('password'), await valueOf('round')]).toEqual([password, '2']);
   expect(await kubectl('get jobs -o name')).toBe('job.batch/migrate\n');
@@ -280,4 +273,48 @@ test('A checkpoint that comes too late is used by the steps that its warning nam
   await releases.ready('Pinned');
   expect(await valueOf('password')).toBe(password);
   expect(await kubectl('get jobs -o name')).toBe('');
+});
+
+const RULES = hookObject('ConfigMap', 'rules', 'post-install');
+const webhookOf = () => `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: ${releases.namespace}}
+webhooks: [{name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], rules: [], clientConfig: {service: {namespace: a, name: a}}}]
+`;
+
+test('After a restore that lacks what hooks had made, the Release is not ready until a sync request has run them', async () => {
+  const hooks = [RULES, hookJob('seed', 'post-install'), hookJob('patch', 'post-install,post-upgrade')];
+  await createChart(releases, chartOf(WEB, SECRET, webhookOf(), ...hooks));
+  await releases.ready('Applied');
+  const [backup, password] = [await backUp(), await valueOf('password')];
+  await loseNamespace();
+  await kubectl(`delete validatingwebhookconfiguration ${releases.namespace} --ignore-not-found`);
+  await restore(cluster, without(backup, 'rules'));
+  const message = readyMessage(await releases.ready('HooksNeeded'));
+  expect(message).toMatch(
+    /ConfigMap rules .* is missing.*\n.*Configuration .* is new.*\n.*release sync app -n/,
+  );
+  expect(await kubectl('get jobs -o name')).toBe('');
+  await releases.sync();
+  expect((await releases.ready('Applied')).status?.afterRestore).toBeUndefined();
+  expect((await kubectl('get jobs -o name')).trim()).toBe('job.batch/patch');
+  expect([await releases.find('configmaps/rules'), await valueOf('password')]).toEqual([
+    expect.anything(),
+    password,
+  ]);
+});
+
+test('After a restore, an object is missed that only the install has made', LONG_ONLY, async () => {
+  await createChart(releases, chartOf(WEB, SECRET, RULES));
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  await releases.ready('Applied');
+  const backup = await backUp();
+  await loseNamespace();
+  await restore(cluster, without(backup, 'rules'));
+  expect(readyMessage(await releases.ready('HooksNeeded'))).toContain(
+    'only the install has made ConfigMap rules',
+  );
+  await releases.createConfigMap('rules', {});
+  await releases.ready('Applied');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptiedMaps, nullWarnings } from '../../../../engine/admission/lostNulls.ts';
+import { droppedNulls, emptiedMaps, nullWarnings } from '../../../../engine/admission/lostNulls.ts';
 import { LAST_APPLIED } from '../../../../engine/drift/takeOver.ts';
 
 const release = (spec: object, metadata = {}, kind = 'Release') => ({
@@ -23,15 +23,17 @@ test.each([
   expect(emptiedMaps(written(operation, after), release(before))).toEqual(expected);
 });
 
-test('A null that kubectl apply has dropped is named once, in the form that helm.set takes', () => {
+test('A null that a client-side apply has dropped from the values is restored, at each apply', () => {
   const annotations = {
-    [LAST_APPLIED]: JSON.stringify({ spec: withValues({ kept: null, limits: { 'a.b': null } }) }),
+    [LAST_APPLIED]: JSON.stringify({
+      spec: { pin: null, ...withValues({ kept: null, limits: { 'a/b': null } }) },
+    }),
   };
   const applied = release(withValues({ kept: null, limits: {} }), { annotations });
-  expect(nullWarnings(applied, release({}))).toEqual([
-    expect.stringContaining('has dropped limits.a\\.b=null, so'),
-  ]);
-  expect(nullWarnings(applied, applied)).toEqual([]);
+  const restored = ['/spec/content/helm/values/limits/a~1b'];
+  expect(droppedNulls(applied, release({}))).toEqual(restored);
+  expect(droppedNulls(applied, applied, 'kubectl-client-side-apply')).toEqual(restored);
+  expect(droppedNulls(applied, applied, 'kubectl-edit')).toEqual([]);
 });
 
 test('A null that server-side apply may have made of {} is named, also in a set', () => {

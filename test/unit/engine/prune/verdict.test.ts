@@ -81,7 +81,8 @@ type Flag =
   | 'no claim'
   | 'pinned'
   | 'not pruning'
-  | 'replaced by a resource';
+  | 'replaced by a resource'
+  | 'has a namesake';
 
 interface Case {
   relatives?: (keyof typeof RELATIVES)[];
@@ -128,7 +129,14 @@ function decide(names: Name[], given: Case) {
     data: new Map(Object.entries(data).map(([name, kind]) => [keyString(KEYS[name as Name]), kind])),
     spared: setOf(...spared),
     successors: new Map(
-      is.includes('replaced by a resource') ? [[keyString(KEYS.secret), KEYS.resource]] : [],
+      is.includes('replaced by a resource') || is.includes('has a namesake')
+        ? [
+            [
+              keyString(KEYS.secret),
+              { key: KEYS.resource, secret: KEYS.secret, replaces: !is.includes('has a namesake') },
+            ],
+          ]
+        : [],
     ),
     ...{ isDeletedByUser: is.includes('deleted'), isUrgent: is.includes('urgent'), limitMs: LIMIT, now },
   });
@@ -327,9 +335,27 @@ test.each<[Case, string]>([
   expect(wordsFor(['namespace'], { ...given, data: { namespace: 'Claims' } })).toEqual([expected]);
 });
 
-test('A Secret that is in use names the new resource that it may block', () => {
-  const [verdict] = decide(['secret'], { is: ['named', 'replaced by a resource'] }).values();
-  expect(verdict).toMatchObject({ wait: { for: 'Workload', successor: 'example.com/Password x in apps' } });
+test('A Secret from the source gives way to the resource that makes it, although it is in use', () => {
+  expect(wordsFor(['secret'], { users: ['foreign'], is: ['named', 'replaced by a resource'] })).toEqual([
+    'go',
+  ]);
+});
+
+test.each<[string, Case]>([
+  ['no source has its values', { data: { secret: 'Secret' }, is: ['named', 'replaced by a resource'] }],
+  [
+    'no source has its values, and nothing names it',
+    { data: { secret: 'Secret' }, is: ['replaced by a resource'] },
+  ],
+  ['the resource may only read it', { is: ['named', 'has a namesake'] }],
+  ['pruning is off', { is: ['named', 'replaced by a resource', 'not pruning'] }],
+  [
+    'it has waited since before an upgrade',
+    { leaving: { wait: { for: 'Workload', why: '' } }, is: ['named', 'replaced by a resource'] },
+  ],
+])('A Secret waits and names its successor if %s', (_, given) => {
+  const [verdict] = decide(['secret'], given).values();
+  expect(verdict).toMatchObject({ wait: { successor: 'example.com/Password x in apps' } });
 });
 
 test('A grace begins again after a workload has used the claim, and not after a wait for an answer', () => {

@@ -151,14 +151,13 @@ test.each([
   expect(() => beside(text)).toThrow('other.yaml');
 });
 
-test.each([
-  ['pre-delete', 1],
-  ['post-rollback', 1],
-  ['pre-install,pre-rollback', 0],
-])('Outside a chart, helm.sh/hook: %s causes %i warnings, and none with the compatibility', (hook, count) => {
-  expect(rendered({ 'helm.sh/hook': hook }, { isArgo: false }).warnings).toHaveLength(count);
-  expect(rendered({ 'helm.sh/hook': hook }).warnings).toEqual([]);
-});
+test.each(['pre-delete', 'post-rollback'])(
+  'Outside a chart, helm.sh/hook: %s needs the compatibility',
+  (hook) => {
+    expect(() => rendered({ 'helm.sh/hook': hook }, { isArgo: false })).toThrow('compatibility: [ArgoCD]');
+    expect(rendered({ 'helm.sh/hook': hook }).warnings).toEqual([]);
+  },
+);
 
 test.each(['db', undefined])('A Namespace moves ahead to the first wave that needs it: %s', (namespace) => {
   const text = [

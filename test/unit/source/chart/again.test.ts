@@ -51,9 +51,13 @@ const secret = (name: string, fields: string) =>
 const OLD = '(lookup "v1" "Secret" "apps" "db")';
 const KEEPS = `{{ $p := dig "data" "p" (randAlpha 12 | b64enc) ${OLD} | b64dec }}${secret('db', 'p: {{ $p }}, user: app')}`;
 
-async function afterEdit(template: string, edit: Record<string, string> = { p: 'rotated' }) {
+async function afterEdit(
+  template: string,
+  edit: Record<string, string> = { p: 'rotated' },
+  overwritten: string[] = [],
+) {
   const first = await render(template);
-  const earlier = { output: first.output, lookups: ['Secret'] };
+  const earlier = { output: first.output, lookups: ['Secret'], isRevert: false, overwritten };
   return { first, second: await render(template, { ...first.values, ...edit }, { earlier }) };
 }
 
@@ -78,7 +82,7 @@ test.each([
 test.each([
   ['a fixed value', KEEPS, { user: 'root' }],
   [
-    'a random value that an upgrade replaces',
+    'a random value that no sync would overwrite',
     KEEPS.replace('app }', '{{ randAlpha 9 }} }'),
     { user: 'root' },
   ],
@@ -86,6 +90,29 @@ test.each([
 ])('An edit of %s gives no new output', async (_, template, edit) => {
   const { first, second } = await afterEdit(template, edit);
   expect(second.output.renderRef).toBe(first.output.renderRef);
+});
+
+const RANDOM = `{{ $p := randAlpha 12 }}${secret('db', 'p: {{ $p }}')}${secret('web', 'url: "db://app:{{ $p }}@db"')}`;
+
+test('An edit of a random value stays if a sync would overwrite it, also where another Secret repeats it', async () => {
+  const { second } = await afterEdit(RANDOM, { p: 'rotated-by-hand' }, ['db/p']);
+  expect(second.values).toEqual({ p: 'rotated-by-hand', url: 'db://app:rotated-by-hand@db' });
+});
+
+test('An upgrade keeps a live password, but renews a certificate and a date', async () => {
+  const fields = 'p: {{ randAlpha 12 }}, at: {{ now | quote }}, crt: {{ (genCA "a" 1).Cert | quote }}';
+  const { values: live } = await render(secret('db', fields));
+  const { values } = await render(secret('db', fields), live, { revision: 2, isUpgrade: true });
+  expect(Object.keys(values).filter((key) => values[key] === live[key])).toEqual(['p']);
+});
+
+test('The keys that a chart looks up or generates are told from those of its input', async () => {
+  const template =
+    KEEPS + secret('web', 'token: {{ randAlpha 12 }}, hash: {{ bcrypt "fixed" }}') + secret('plain', 'a: b');
+  const { output } = await render(template);
+  expect((await render(template, undefined, { secretsIn: output })).origins).toEqual({
+    ...{ lookedUp: ['db/p'], random: ['web/token'], steadySecrets: ['plain'] },
+  });
 });
 
 test('What is made of a rotated password follows it, and the random values beside it stay', async () => {
@@ -106,7 +133,11 @@ apiVersion: v1
 kind: List
 items: [{apiVersion: v1, kind: ConfigMap, metadata: {generateName: in-list-}, data: {listed: {{ randAlpha 12 }} }}]`;
   const { output, values } = await render(template);
-  const second = await render(template, { p: 'rotated' }, { revision: 3, earlier: { output } });
+  const second = await render(
+    template,
+    { p: 'rotated' },
+    { revision: 3, earlier: { output, lookups: ['Secret'], isRevert: true, overwritten: [] } },
+  );
   expect(second.values).toEqual({
     ...values,
     p: 'rotated',

@@ -40,8 +40,8 @@ const dependingOn = (range: string, folder = '../lib'): ArchiveEntry[] => [
   file('app/templates/a.yaml', configMap('a')),
 ];
 
-function namesIn(texts: readonly TextFile[]): string {
-  const { objects } = renderTexts(texts, { targetNamespace: 'shop', scopeOf: () => 'Namespaced' });
+function namesIn(texts: readonly TextFile[], type?: Content['type']): string {
+  const { objects } = renderTexts(texts, { type, targetNamespace: 'shop', scopeOf: () => 'Namespaced' });
   return objects.map(({ metadata }) => metadata.name).join();
 }
 
@@ -79,7 +79,7 @@ async function offline(entries: readonly ArchiveEntry[], content: Content, named
     Readable.from([Buffer.from(release)]),
     'shop',
   );
-  return { names: namesIn(texts.slice(1)), notes };
+  return { names: namesIn(texts.slice(1), content.type), notes };
 }
 
 test.each<[string, ArchiveEntry[], Content, RegExp]>([
@@ -284,12 +284,9 @@ test('The kustomizations of others do not count toward the limits', { timeout: 3
   expect(await fromArchive([...others, ...PLAIN, own], { type: 'kustomize' })).toBe('p-a');
 });
 
-test('Offline, a Release without a type reads a kustomization as the controller does, with a warning', async () => {
+test('Offline, a Release without a type builds a kustomization, as the controller does', async () => {
   const entries = [...PLAIN, file('app/kustomization.yaml', 'resources: [a.yaml]\nnamePrefix: built-\n')];
-  expect(await offline(entries, {})).toEqual({
-    names: await fromArchive(entries, {}),
-    notes: [expect.stringMatching(/is a kustomization, but .* set spec.content.type: kustomize$/)],
-  });
+  expect(await offline(entries, {})).toEqual({ names: 'built-a', notes: [] });
   expect(await offline(entries, { type: 'yaml' })).toEqual({ names: 'a', notes: [] });
 });
 

@@ -1,0 +1,51 @@
+// Which live values of a chart's Secrets a sync would overwrite (docs/reference/content-helm.md, "Generated values").
+import pMap from 'p-map';
+import type { KubeObject } from '../../api/object.ts';
+import type { ChartRender, Release } from '../../api/release.ts';
+import { keptKeysOf, nameOfKey } from '../../engine/chart/generated.ts';
+import { withoutPaths } from '../../engine/drift/spared.ts';
+import { planFor } from '../../engine/plan/chartPlan.ts';
+import { lostKeys } from '../../engine/plan/lostKeys.ts';
+import { objectsOfPlan, type PlannedObject, planOf } from '../../engine/plan/plan.ts';
+import { isSecretObject } from '../../engine/source/secretObject.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { findLive } from '../../kube/find.ts';
+import { SECRETS } from '../../kube/resource.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
+import { CONCURRENCY } from '../cluster/cluster.ts';
+
+export interface Overwritten {
+  live: KubeObject;
+  /** See nameOfKey. */
+  keys: string[];
+}
+
+/**
+ * Compares the live Secrets with a render of a stored output. Only the final objects can tell an edit from what a mutation has set, and from
+ * a value that Convoy leaves alone anyway. Until the input is applied, its other values differ by right, so only generated ones count.
+ * @param isAtRest true for a Secret that is known to be as the render has it
+ */
+export async function overwrittenOn(
+  client: KubeClient,
+  release: Release,
+  { objects, chart }: { objects: readonly KubeObject[]; chart?: Omit<ChartRender, 'renderRef'> | undefined },
+  isAtRest: (planned: PlannedObject) => boolean = () => false,
+): Promise<Overwritten[]> {
+  const { status = {} } = release;
+  const known = status.chart?.renders.find(({ input }) => input === chart?.input);
+  if (chart === undefined || known?.output === undefined) return [];
+  const isApplied = known.renderRef === status.lastSuccessful?.renderRef;
+  const compare = async (planned: PlannedObject): Promise<Overwritten[]> => {
+    const { key, object, updatePolicy, yielded = [], allowed = [], placeholders = [] } = planned;
+    if (updatePolicy === 'Once' || isAtRest(planned)) return [];
+    const live = await findLive(client, SECRETS, key).catch(unless(isForbidden));
+    if (live === undefined) return [];
+    const generated = keptKeysOf(chart, object);
+    const keys = lostKeys(withoutPaths(live, [...yielded, ...allowed, ...placeholders]), object)
+      .filter(({ name, how }) => how === 'overwritten' && (isApplied || generated.includes(name)))
+      .map(({ name }) => nameOfKey(object, name));
+    return keys.length === 0 ? [] : [{ live, keys }];
+  };
+  const secrets = objectsOfPlan(planFor(planOf(objects.filter(isSecretObject)), release));
+  return (await pMap(secrets, compare, { concurrency: CONCURRENCY })).flat();
+}

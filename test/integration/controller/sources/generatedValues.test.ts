@@ -1,0 +1,93 @@
+// The live Secret wins over what a chart has generated without a lookup.
+import { expect, test } from 'vitest';
+import type { ReleaseSpec } from '../../../../api/release.ts';
+import { createChart, ROUND, setRound } from '../../../sources/chart.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
+import { useReleases } from '../fixture.ts';
+
+const releases = useReleases(['--log-level=info']);
+const convoy = useConvoy(releases.cluster);
+const kubectl = (line: string) => releases.cluster.kubectl(...line.split(' '), '-n', releases.namespace);
+const password = async () => atob(await kubectl('get secret db -o jsonpath={.data.password}'));
+const url = async () => atob(await kubectl('get secret client -o jsonpath={.data.url}'));
+const rotate = (to: string) => kubectl(`patch secret db -p {"stringData":{"password":"${to}"}}`);
+const versions = async () => (await releases.get()).status?.history?.length;
+
+const chartOf = (annotations = '') => `{{ $password := randAlphaNum 20 }}
+${ROUND}---
+{apiVersion: v1, kind: Secret, metadata: {name: db, annotations: {${annotations}}}, stringData: {password: {{ $password }} }}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: client}, stringData: {url: "pg://app:{{ $password }}@db-{{ .Values.round }}"}}
+`;
+
+async function setPin(history: number | undefined) {
+  await releases.patch({ spec: { pin: history === undefined ? null : { history } } });
+  await releases.ready(history === undefined ? 'Applied' : 'Pinned');
+}
+
+test('A random password survives an upgrade, and its rotation survives a correction, a pin and an unpin', async () => {
+  await createChart(releases, chartOf());
+  await releases.ready('Applied');
+  const first = await password();
+  await setRound(releases, 2);
+  await releases.ready('Applied');
+  expect([await password(), await url()]).toEqual([first, `pg://app:${first}@db-2`]);
+  await rotate('rotated-once');
+  await expect.poll(url).toBe('pg://app:rotated-once@db-2');
+  await setPin(1);
+  expect([await password(), await url()]).toEqual(['rotated-once', 'pg://app:rotated-once@db-1']);
+  await rotate('rotated-in-the-pin');
+  await releases.sync();
+  await setPin(undefined);
+  await expect.poll(url).toBe('pg://app:rotated-in-the-pin@db-2');
+  expect(await password()).toBe('rotated-in-the-pin');
+});
+
+test('--rerender renews a random password, and going back undoes that', LONG_ONLY, async () => {
+  await createChart(releases, chartOf());
+  await releases.ready('Applied');
+  const first = await password();
+  await releases.requestSyncAndWait('again', { rerender: true });
+  expect(await password()).not.toBe(first);
+  await setPin(1);
+  expect(await password()).toBe(first);
+});
+
+test('A rotation while no controller runs stays, and `release diff` knows that', LONG_ONLY, async () => {
+  await createChart(releases, chartOf());
+  await releases.ready('Applied');
+  await releases.suspend();
+  await rotate('rotated-meanwhile');
+  const { stdout } = await convoy(['release', 'diff', 'app', '-n', releases.namespace]);
+  expect([/Secret client/.test(stdout), /Secret db/.test(stdout), stdout.includes('rotated-')]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+  await releases.restartController();
+  await releases.patch({ spec: { suspend: null } });
+  await expect.poll(url).toBe('pg://app:rotated-meanwhile@db-1');
+});
+
+const target = { kind: 'Secret', name: 'db' };
+
+test.each<[string, string, Partial<ReleaseSpec>]>([
+  ['update-policy: Once', 'convoy.kumodo.io/update-policy: Once', {}],
+  ['ignoreFields', '', { syncPolicy: { ignoreFields: [{ target, paths: ['/data/password'] }] } }],
+  [
+    'a mutation',
+    '',
+    { mutations: [{ type: 'mergePatch', target, mergePatch: { stringData: { password: 'differs' } } }] },
+  ],
+])(
+  'A live value that differs because of %s makes no new version after a restart',
+  async (_, annotations, spec) => {
+    await createChart(releases, chartOf(annotations), spec);
+    await releases.ready('Applied');
+    await rotate('differs');
+    await releases.restartController();
+    await releases.sync();
+    expect([await password(), await versions()]).toEqual(['differs', 1]);
+  },
+);
