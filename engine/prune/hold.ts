@@ -17,8 +17,8 @@ export interface Waiting {
   wait: Wait;
   /** See `leaving.graceFrom`. */
   graceFrom?: string | undefined;
-  /** The live object whose change can end the wait, and its state if a change of that is enough. */
-  on?: { key: ObjectKey; state?: string };
+  /** The live object whose change can end the wait, and its state or resourceVersion if a change of that is enough. */
+  on?: { key: ObjectKey; state?: string; version?: string };
   /** Only the answers of the relatives are missing. */
   isUnasked?: true;
 }

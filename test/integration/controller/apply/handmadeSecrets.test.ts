@@ -86,7 +86,7 @@ test.each([
 test('The Release is ready as soon as the operator has taken the Secret over', LONG_ONLY, async () => {
   const sealed = await resourceOf('SealedSecret');
   await install('app', [OF_SOURCE, WEB], {});
-  await change('app', [sealed, WEB]);
+  await releases.inline(sourceOf(filler('app'), sealed, WEB));
   await releases.ready('PruneUndecided');
   const uid = await kubectl(`get sealedsecret.${group} login -o jsonpath={.metadata.uid}`);
   const ownerReferences = [

@@ -61,6 +61,7 @@ async function pin(history: number) {
 
 test('Going back keeps a rotated password that Convoy has applied, and takes back what a version has changed', async () => {
   await releases.createSecret('db', { password: 'before-the-takeover', round: '0' });
+  await kubectl('annotate secret db convoy.kumodo.io/adoption-policy=Always');
   await createChart(releases, SECRET);
   await releases.ready('Applied');
   await setRound(releases, 2);
@@ -163,7 +164,7 @@ test(
       '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}\n';
     const targetNamespace = await createNamespace(cluster.api);
     await createChart(releases, chartOf(SECRET + guard, WEB, claim), { targetNamespace });
-    await releases.ready('Applied');
+    await releases.applied();
     const password = () => kubectl('get secret db -o jsonpath={.data.password}', targetNamespace);
     const [before, backup] = [await password(), await backUpNamespace(cluster.api, targetNamespace)];
     await releases.suspend();
@@ -171,7 +172,7 @@ test(
     await cluster.kubectl('create', 'namespace', targetNamespace);
     await restore(cluster, without(backup, 'db', 'web'));
     await releases.patch({ spec: { suspend: null } });
-    await releases.ready('Applied');
+    await releases.applied();
     expect(await password()).toBe(before);
   },
 );

@@ -133,7 +133,7 @@ function decide(names: Name[], given: Case) {
         ? [
             [
               keyString(KEYS.secret),
-              { key: KEYS.resource, secret: KEYS.secret, replaces: !is.includes('has a namesake') },
+              { key: KEYS.resource, version: '1', replaces: !is.includes('has a namesake') },
             ],
           ]
         : [],
