@@ -12,6 +12,7 @@ import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { Releases, useReleases } from '../fixture.ts';
+import { claimOf } from '../../../support/wavedObjects.ts';
 
 const releases = useReleases();
 const { cluster } = releases;
@@ -318,4 +319,23 @@ test('After a restore, an object is missed that only the install has made', LONG
   );
   await releases.createConfigMap('rules', {});
   await releases.ready('Applied');
+});
+
+test('A new Release installs over a claim that was made by hand in a rebuilt target', LONG_ONLY, async () => {
+  const claim = claimOf('data');
+  const targetNamespace = await createNamespace(cluster.api);
+  const chart = chartOf(WEB, SECRET, `${JSON.stringify(claim)}\n`, hookJob('seed', 'post-install'));
+  await createChart(releases, chart, { targetNamespace });
+  const { spec } = await releases.ready('Applied');
+  await releases.suspend();
+  await cluster.kubectl('delete', 'namespace', targetNamespace);
+  await cluster.kubectl('create', 'namespace', targetNamespace);
+  await cluster.api.must('POST', `/api/v1/namespaces/${targetNamespace}/persistentvolumeclaims`, claim);
+  await releases.patch({ spec: { suspend: null } });
+  await releases.ready('Applied');
+  expect(await kubectl('get jobs -o name', targetNamespace)).toBe('');
+  await releases.deleteAndWait();
+  await releases.create(spec);
+  await releases.ready('Applied');
+  expect(await kubectl('get jobs -o name', targetNamespace)).toBe('job.batch/seed\n');
 });
