@@ -5,13 +5,17 @@ import type { Release } from '../../api/release.ts';
 import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { listChunks, readRender } from '../../apply/stored/renderSecrets.ts';
 import { isOfArgo } from '../../engine/hooks/argoHooks.ts';
-import { RenderError, unlessInvalid } from '../../engine/objects/errors.ts';
-import { appliedRaw, misplacedHook, misreadLines, strayKustomization } from '../../engine/render/misread.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
+import {
+  appliedRaw,
+  misplacedHook,
+  misreadLines,
+  kustomizationsAmong,
+  STRAY_KUSTOMIZATION,
+} from '../../engine/render/misread.ts';
 import { contentTypeOf, isAuto } from '../../engine/source/contentType.ts';
-import { manifestText } from '../../engine/source/encoding.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
-import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { KubeError } from '../../kube/transport/errors.ts';
 import { type Downloader, fetchAlone } from '../../source/pipeline/fetch.ts';
 import { plainFilesIn } from '../../source/read/plain.ts';
@@ -68,13 +72,8 @@ async function kustomizationsOf(
   const tree = await treeFor(release);
   const type = isAuto(content) ? typeAt(tree, content.path ?? '.') : 'yaml';
   if (type !== 'yaml') return [appliedRaw(release, type) ?? []].flat();
-  return (await plainFilesIn(tree, content)).flatMap(({ path, content: bytes }) => {
-    const text = manifestText(bytes);
-    if (!/kustomiz/i.test(path + text)) return [];
-    // A parser would quote the file, and the render reports that error anyway.
-    const stray = strayKustomization(unlessInvalid(() => parseYaml(text, path)) ?? [], path);
-    return stray === undefined ? [] : `${path}: ${stray.what}: ${stray.remedy}`;
-  });
+  const { what, remedy } = STRAY_KUSTOMIZATION;
+  return kustomizationsAmong(await plainFilesIn(tree, content)).map((path) => `${path}: ${what}: ${remedy}`);
 }
 
 async function hooksOf({ client }: Session, release: Release, renderRef: string): Promise<string[]> {

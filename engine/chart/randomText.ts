@@ -5,9 +5,11 @@ export interface RandomText {
   random: string[];
 }
 
-/** A block of PEM, a word with the padding of base64, or one other character. */
-const TOKEN =
-  /-----BEGIN [A-Z ]{1,40}-----[A-Za-z0-9+/=\s]*-----END [A-Z ]{1,40}-----|[A-Za-z0-9]+(?:==?(?=$|[\s"',;]))?|[^]/g;
+export const PEM = /-----BEGIN [A-Z ]{1,40}-----[A-Za-z0-9+/=\s]*-----END [A-Z ]{1,40}-----/;
+export const BCRYPT = /\$2[aby]\$\d\d\$[./A-Za-z0-9]{53}/;
+
+/** A block of PEM, a hash, a word with the padding of base64, or one other character. */
+const TOKEN = new RegExp(`${PEM.source}|${BCRYPT.source}|[A-Za-z0-9]+(?:==?(?=$|[\\s"',;]))?|[^]`, 'g');
 const WORD = /[A-Za-z0-9]/;
 
 /** Finds the random parts of a text by what a second render has made of it. @returns undefined if they cannot be told from the rest */
@@ -70,27 +72,9 @@ function isLong(token: string): boolean {
   return token.length > 2;
 }
 
-/** What an earlier render has in the places of the random parts, which are found by the word before them and the sign after them. */
-export function partsIn(earlier: string, { fixed, random }: RandomText): (string | undefined)[] {
-  let [from, foundAt] = [0, -1];
-  return random.map((own, index) => {
-    const [before = '', after = ''] = [fixed[index], fixed[index + 1]];
-    // A sign alone marks the place only directly after the part before it.
-    if (foundAt < index - 1 && !WORD.test(before)) return undefined;
-    const left = /[A-Za-z0-9]*[^A-Za-z0-9]*$/.exec(before.slice(-200))?.[0] ?? '';
-    const whole = earlier.indexOf(before, from);
-    const at = whole >= 0 ? whole + before.length : earlier.indexOf(left, from) + left.length;
-    if (whole < 0 && !earlier.includes(left, from)) return undefined;
-    const isLast = index === random.length - 1 && earlier.endsWith(after);
-    // The value may have the sign that follows it, but mostly has the same length.
-    const ends = [
-      ...(after !== '' && earlier.startsWith(after.charAt(0), at + own.length) ? [at + own.length] : []),
-      ...(isLast ? [earlier.length - after.length] : []),
-      earlier.indexOf(after.charAt(0), at + 1),
-    ];
-    const end = ends.find((one) => one > at);
-    if (end === undefined) return undefined;
-    [from, foundAt] = [end, index];
-    return earlier.slice(at, end);
-  });
+export function joined(
+  { fixed, random }: RandomText,
+  parts: readonly (string | null | undefined)[] = [],
+): string {
+  return fixed.map((text, at) => text + (parts[at] ?? random[at] ?? '')).join('');
 }

@@ -18,7 +18,8 @@ import {
   textsWith,
   written,
 } from './output.ts';
-import { partsIn, randomParts } from './randomText.ts';
+import { type EarlierPart, keptValue, partsIn } from './earlierParts.ts';
+import { joined, randomParts } from './randomText.ts';
 
 /** An object of the chart, with its Secret values as text. */
 export interface Rendered {
@@ -35,8 +36,14 @@ export interface Keeping {
   whole: (leaf: Leaf, object: KubeObject) => unknown;
   /** Whether a random annotation of pods has to change with the ConfigMaps and Secrets. */
   isChecksum: (leaf: Leaf) => boolean;
-  /** A random part cannot be found in the earlier object. @returns the value of the leaf; undefined for a new part */
-  lost: (leaf: Leaf, object: KubeObject) => unknown;
+  /**
+   * A random part cannot be found in the earlier object.
+   * @param isAbsent that certainly has no such part
+   * @returns the value of the leaf; undefined for a new part
+   */
+  lost: (leaf: Leaf, object: KubeObject, isAbsent: boolean) => unknown;
+  /** The twin of a leaf, with the parts of its own value that are not to be kept. */
+  twinOf?: (leaf: Leaf, object: KubeObject) => unknown;
 }
 
 /** Shorter random parts are too likely to be the same by chance. */
@@ -84,7 +91,7 @@ export class RandomValues {
    */
   keep(earlier: readonly KubeObject[], keeping: Keeping): { texts: readonly TextFile[]; ids: Set<string> } {
     const pairs = this.rendered
-      .map((one) => ({ ...one, others: this.#counterpart(one, earlier) }))
+      .map((one) => ({ ...one, twin: twinFor(one, keeping), others: this.#counterpart(one, earlier) }))
       .sort((a, b) => Number(isSecretObject(b.object)) - Number(isSecretObject(a.object)));
     for (const { object, twin, others } of pairs)
       mapLeaves({ path: '', own: object, twin, others }, (leaf) => this.#learn(leaf));
@@ -130,7 +137,7 @@ export class RandomValues {
       const parts = text !== undefined && typeof earlier === 'string' ? partsIn(earlier, text) : [];
       for (const [index, part] of parts.entries()) {
         const made = text?.random[index] ?? '';
-        if (part === undefined || made.length < MIN_SHARED || this.#known.has(made)) continue;
+        if (typeof part !== 'string' || made.length < MIN_SHARED || this.#known.has(made)) continue;
         this.#known.set(made, part).set(base64(made), base64(part));
       }
     }
@@ -146,18 +153,28 @@ export class RandomValues {
     if (typeof own !== 'string') return others[0] ?? own;
     const text = randomParts(own, String(twin));
     const found = text === undefined ? [] : (others as string[]).map((earlier) => partsIn(earlier, text));
-    const parts = text?.random.map(
-      (made, index) =>
+    const twins = randomParts(String(twin), own)?.random ?? [];
+    const partAt = (made: string, index: number): EarlierPart => {
+      const candidates = found.map((one) => one[index]);
+      const part =
         (others.length === 1 ? undefined : this.#known.get(made)) ??
-        found.find((one) => one[index] !== undefined)?.[index] ??
-        this.#known.get(made),
-    );
-    const isLost = others.length > 0 && (parts === undefined || parts.includes(undefined));
-    const joined = text?.fixed.map((fixed, at) => fixed + (parts?.[at] ?? text.random[at] ?? '')).join('');
-    return (isLost ? lost(leaf, object) : undefined) ?? joined ?? own;
+        candidates.find((one) => typeof one === 'string') ??
+        this.#known.get(made);
+      if (part === undefined) return candidates.includes(undefined) ? undefined : null;
+      return keptValue(made, twins[index] ?? '', part);
+    };
+    const parts = text?.random.map(partAt);
+    const isLost = others.length > 0 && parts?.every((part) => typeof part === 'string') !== true;
+    const isAbsent = parts?.includes(undefined) === false;
+    return (isLost ? lost(leaf, object, isAbsent) : undefined) ?? (text && joined(text, parts)) ?? own;
   }
 
   #isSame(a: KubeObject, b: KubeObject): boolean {
     return a.metadata.name === b.metadata.name && idOf(a, this.namespace) === idOf(b, this.namespace);
   }
+}
+
+function twinFor({ object, twin }: Rendered, { twinOf }: Keeping): unknown {
+  if (twinOf === undefined || sameJson(object, twin)) return twin;
+  return mapLeaves({ path: '', own: object, twin, others: [] }, (leaf) => twinOf(leaf, object));
 }

@@ -4,9 +4,10 @@ import type { KubeObject } from '../../api/object.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { isSecretObject } from '../source/secretObject.ts';
 import { lookupOf, readable } from './output.ts';
+import { BCRYPT } from './randomText.ts';
 
 /** The hash of a login from the values has a new salt in each render. */
-const BCRYPT = /\$2[aby]\$\d\d\$[./A-Za-z0-9]{53}/g;
+const HASHES = new RegExp(BCRYPT, 'g');
 
 /**
  * The names of the Secrets that have the same values in a fresh install.
@@ -16,7 +17,7 @@ export function steadySecretsAmong(objects: readonly KubeObject[], fresh: readon
   const valuesByName = (some: readonly KubeObject[]): Map<string, string> => {
     const byName = Map.groupBy(some.filter(isSecretObject), (secret) => lookupOf(secret, '').name);
     const textOf = (secrets: KubeObject[]): string =>
-      canonicalJson(secrets.map((secret) => readable(secret)['data'])).replace(BCRYPT, '');
+      canonicalJson(secrets.map((secret) => readable(secret)['data'])).replace(HASHES, '');
     return new Map(byName.entries().map(([name, secrets]) => [name, textOf(secrets)]));
   };
   const again = valuesByName(fresh);

@@ -18,11 +18,9 @@ const TARGETS = [
 const COPIES =
   /^(?:SealedSecret|ExternalSecret|VaultStaticSecret|SopsSecret|InfisicalSecret|DopplerSecret|OnePasswordItem)$/;
 
-/** Whether a kind stands for a Secret. A PushSecret only reads one. */
+/** Whether a kind stands for a Secret. A PushSecret only reads one, and cert-manager also writes into a Secret that exists. */
 export function isSecretMaker(key: ObjectKey): boolean {
-  return (
-    isCustom(key) && (COPIES.test(key.kind) || /^(?:Certificate|Password|(?!Push).+Secret)$/.test(key.kind))
-  );
+  return isCustom(key) && (COPIES.test(key.kind) || /^(?:Password|(?!Push).+Secret)$/.test(key.kind));
 }
 
 /** @returns `Maybe` if only a name suggests it: a database may just as well read the Secret that has its name */

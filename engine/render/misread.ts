@@ -3,12 +3,14 @@
 import { HOOK } from '../../api/annotations.ts';
 import { describe, keyOf, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { RenderProblem } from '../objects/errors.ts';
+import { type RenderProblem, unlessInvalid } from '../objects/errors.ts';
 import { helmPhasesOf, listIn } from '../objects/helmAnnotations.ts';
 import { contentTypeOf, type KnownType } from '../source/contentType.ts';
-import type { YamlDocument } from '../yaml/yaml.ts';
+import { parseYaml, type YamlDocument } from '../yaml/yaml.ts';
 import { DELETE, ROLLBACK, SYNC } from './helmPhases.ts';
 import { isKustomization } from './toObjects.ts';
+import { manifestText } from '../source/encoding.ts';
+import type { SourceFile } from '../source/files.ts';
 
 const AS_PLAIN = 'spec.content.type: yaml to apply the files as they are';
 const AS_HOOK = 'set spec.content.compatibility: [ArgoCD] to run it as a hook';
@@ -29,12 +31,22 @@ export function appliedRaw({ spec, status = {} }: Release, found: KnownType): st
 type Refusal = Omit<RenderProblem, 'where'>;
 
 /** The files beside a kustomization would be applied without its changes. */
-export function strayKustomization(documents: readonly YamlDocument[], file: string): Refusal | undefined {
-  if (!documents.some(({ value }) => isKustomization(value, file))) return undefined;
-  return {
-    what: 'this is a kustomization, but it lies among files that are read as plain YAML',
-    remedy: `name its folder in spec.content.path, or set ${AS_PLAIN}`,
-  };
+export const STRAY_KUSTOMIZATION: Refusal = {
+  what: 'this is a kustomization, but it lies among files that are read as plain YAML',
+  remedy: `name its folder in spec.content.path, or set ${AS_PLAIN}`,
+};
+
+export function hasKustomization(documents: readonly YamlDocument[], file: string): boolean {
+  return documents.some(({ value }) => isKustomization(value, file));
+}
+
+/** The paths of those files that have one. The render reports a file that is invalid. */
+export function kustomizationsAmong(files: readonly SourceFile[]): string[] {
+  return files.flatMap(({ path, content }) => {
+    const text = manifestText(content);
+    const documents = /kustomiz/i.test(path + text) ? unlessInvalid(() => parseYaml(text, path)) : undefined;
+    return hasKustomization(documents ?? [], path) ? path : [];
+  });
 }
 
 const LATER = [...DELETE, ...ROLLBACK, 'predelete', 'postdelete', 'syncfail'];

@@ -17,6 +17,7 @@ import { chartAt, kustomizationAt, type PathOnDisk, placeOf, plainFilesAt } from
 import { readFiles } from '../offline/readFiles.ts';
 import { isPipe, refuseEmptyPipe } from './pipes.ts';
 import { checkRelease, releasesIn } from '../offline/input.ts';
+import { kustomizationsAmong } from '../../engine/render/misread.ts';
 
 /** What `-f` and `--values` name. Folders are read later, since the Release can say which of their files count. */
 export interface Named {
@@ -103,7 +104,11 @@ export async function readContent(
     folders.map((one) => placeOf(one, isWritten ? { source: {}, ...spec } : ofKustomize)),
   );
   const built = places.find(({ type }) => type !== 'yaml');
-  if (built === undefined) return await plainContent(places, texts, content);
+  if (built === undefined) {
+    const plain = await plainContent(places, texts, content);
+    if (!isWritten || content.type !== 'yaml') refuseKustomizations(plain.files);
+    return plain;
+  }
   if (places.length + texts.length > 1)
     throw new CliProblem(
       `${built.root} is ${built.type === 'helm' ? 'a chart' : 'a kustomization'}, which cannot share a Release with other files`,
@@ -130,6 +135,19 @@ export async function readContent(
     type: 'helm',
     path,
   };
+}
+
+/** The Release gets `type: yaml`, so the controller would apply the files beside them as they are. */
+function refuseKustomizations(files: readonly SourceFile[]): void {
+  const why = kustomizationsAmong(files).map((path) => `${path} is a kustomization`);
+  if (why.length > 0)
+    throw new CliProblem('the files would be applied without their kustomization, so nothing was changed', {
+      why,
+      hints: [
+        'to build it, name its folder: -k FOLDER',
+        'to apply files as they are, name them one by one, or add a Release with spec.content.type: yaml',
+      ],
+    });
 }
 
 async function plainContent(

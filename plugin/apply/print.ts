@@ -40,7 +40,7 @@ export async function printRelease(call: Invocation): Promise<number> {
     ).catch((error: unknown) => {
       if (!(error instanceof SourceError)) throw error;
       io.stderr.write(
-        `Warning: the folder is taken for plain manifests; if it is not, add --type. The repository cannot be read: ${printable(error.message)}\n`,
+        `Warning: the files will decide about the type of the folder; to say it yourself, add --type. The repository cannot be read: ${printable(error.message)}\n`,
       );
       return 'yaml' as const;
     });
@@ -77,6 +77,9 @@ export async function printDifference(
     const notes = [
       ...(live === undefined ? [`the Release ${name} does not exist: it would be created`] : []),
       ...(held === undefined ? [] : [`the Release is ${held}: this is what would change without that`]),
+      ...(flags.rerender
+        ? ['--rerender replaces the random values of a chart, which this does not show']
+        : []),
       ...wanted.notes,
       ...(await review(wanted)),
     ];

@@ -40,8 +40,11 @@ export function withoutSecretSets(
       .map((steps) => pathOf([...steps])),
     ...(before?.valuesFrom ?? []).filter(isUploadedValue).map(({ targetPath }) => targetPath),
   ]);
+  // A fraction is no password, and would come back from a Secret as a text.
   const isSecret = ([steps, value]: Leaf): boolean =>
-    value !== '' && (known.has(pathOf(steps)) || reachesSecret?.(String(value)) === true);
+    value !== '' &&
+    (typeof value === 'string' || Number.isInteger(value)) &&
+    (known.has(pathOf(steps)) || reachesSecret?.(String(value)) === true);
   const moved = new Map<string, { text: string; targetPath: string; literal: boolean }>();
 
   const withoutSecrets = (

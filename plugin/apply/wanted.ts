@@ -206,9 +206,12 @@ async function withRemote(
   const isSameFolder = !isOtherKind && path === oldPath && source.git?.url === before.source.git?.url;
   const spec = { ...before, source, content: { ...content, ...(path !== undefined && { path }) } };
   const isChart = flags.chart !== undefined && source.chart === undefined;
-  const type = isChart
-    ? 'helm'
-    : (flags.type ?? (isSameFolder ? oldType : source.git && (await typeOf({ ...release, spec }))));
+  const guessed = async (): Promise<Content['type']> => {
+    const found = source.git && (await typeOf({ ...release, spec }));
+    // Without a type, the controller notices a kustomization that lies deeper, or that a later commit adds.
+    return found === 'yaml' ? undefined : found;
+  };
+  const type = isChart ? 'helm' : (flags.type ?? (isSameFolder ? oldType : await guessed()));
   const { content: all, ...rest } = { ...spec, content: { ...spec.content, ...(type && { type }) } };
   return {
     spec: Object.keys(all).length === 0 && before.content === undefined ? rest : { ...rest, content: all },

@@ -29,6 +29,7 @@ import { discreet, lossesOf, needsEdit, tally, warningsOf } from './findings.ts'
 import { handover } from './handover.ts';
 import { importText } from './output.ts';
 import { scriptOf } from './script.ts';
+import { resolve } from 'node:path';
 
 /**
  * `import -f FILE…` and `import helm/NAME`: prints Releases for the applications of other tools, or writes them to a folder.
@@ -49,6 +50,14 @@ export const importCommand: Command = async (call) => {
     throw usageProblem(
       `${flags.check ? '--check' : flags.prune === true ? '--prune' : '--write'} needs a folder`,
       'name it with --write FOLDER',
+    );
+  if (
+    flags.handover !== undefined &&
+    flags.filenames.map((one) => resolve(one)).includes(resolve(flags.handover))
+  )
+    throw usageProblem(
+      `--handover would overwrite the input ${flags.handover}`,
+      'name another file, such as handover.sh',
     );
   const found: Found =
     name === undefined

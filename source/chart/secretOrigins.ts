@@ -3,13 +3,14 @@ import type { KubeObject } from '../../api/object.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
 import { generatedKeysIn, marked } from '../../engine/chart/generated.ts';
 import type { Question } from '../../engine/chart/lookups.ts';
-import { objectsIn } from '../../engine/chart/output.ts';
+import { objectsIn, readable } from '../../engine/chart/output.ts';
 import { steadySecretsAmong } from '../../engine/chart/steadySecrets.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { isSecretObject } from '../../engine/source/secretObject.ts';
 import { type Again, withAnswers } from './again.ts';
 import type { SecretOrigins } from './stepData.ts';
 import { template, templateAgain } from './template.ts';
+import { certificatesOf } from '../../engine/chart/certificates.ts';
 
 /**
  * Renders an upgrade that finds other values in the Secrets of the output, and an install into an empty cluster. If the chart refuses one
@@ -31,9 +32,11 @@ export async function secretOriginsOf({
   const fresh = await templateAgain(chart, { ...state, revision: 1, answers: undefined }, signal).catch(
     asEmpty,
   );
+  const withPem = objectsIn(stored.filter(({ text }) => /-----BEGIN |LS0tLS1CRUdJTi/.test(text)));
+  const isCertificate = certificatesOf(withPem.map(readable));
   return {
     steadySecrets: steadySecretsAmong(secrets, 'texts' in fresh ? secretsIn(fresh.texts) : []),
-    ...generatedKeysIn(secrets, secretsIn(upgrade.texts), namespace),
+    ...generatedKeysIn(secrets, secretsIn(upgrade.texts), { namespace, isCertificate }),
   };
 }
 

@@ -106,3 +106,8 @@ test('A script that cannot be written is an error', async () => {
   expect(code).not.toBe(0);
   expect(stderr).toContain('cannot write the handover');
 });
+
+test('The handover is not written over the input', async () => {
+  const { code, stderr } = await convoy('import', '-f', 'apps.yaml', '--handover', './apps.yaml');
+  expect([code, stderr]).toEqual([2, expect.stringContaining('would overwrite the input')]);
+});

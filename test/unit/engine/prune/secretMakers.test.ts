@@ -11,7 +11,7 @@ test.each<[string, string, object, string | undefined]>([
   ['ExternalSecret', 'other', { target: { name: 'login' } }, 'Yes'],
   ['ExternalSecret', 'login', { target: { name: 'other' } }, undefined],
   ['ExternalSecret', 'login', { target: { creationPolicy: 'Merge' } }, 'Maybe'],
-  ['Certificate', 'web', { secretName: 'login' }, 'Yes'],
+  ['Certificate', 'web', { secretName: 'login' }, undefined],
   ['PushSecret', 'login', {}, undefined],
   ['ServiceMonitor', 'login', {}, undefined],
   ['KafkaUser', 'login', {}, 'Maybe'],

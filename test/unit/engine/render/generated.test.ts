@@ -35,6 +35,12 @@ test('Another object follows only if it repeats the value', () => {
   expect(valuesOf(withLiveValues(namesake, KEYS, ROTATED))).toEqual({ password: 'of-its-own' });
 });
 
+test('A header in base64 follows a rotated password', () => {
+  const header = (password: string) => `Basic ${btoa(`app:${password}`)}`;
+  const client = { ...secret({ header: header('first-password') }), metadata: { name: 'client' } };
+  expect(valuesOf(withLiveValues(client, KEYS, ROTATED))).toEqual({ header: header('rotated-password') });
+});
+
 test('A key that is missing or empty on the cluster gets its stored value', () => {
   for (const live of [secret({}), secret({ password: '' })])
     expect(withLiveValues(STORED, KEYS, live)).toBe(STORED);
@@ -48,7 +54,10 @@ test('A render that has found marked values shows which keys are looked up, and 
     user: 'app',
     url: 'pg://app:b4Lw9rTe@db',
   });
-  expect(generatedKeysIn([own], [upgraded], 'apps')).toEqual({ lookedUp: ['db/kept'], random: ['db/token'] });
+  expect(generatedKeysIn([own], [upgraded], { namespace: 'apps', isCertificate: () => false })).toEqual({
+    lookedUp: ['db/kept'],
+    random: ['db/token'],
+  });
 });
 
 test.each([

@@ -20,12 +20,13 @@ test.each([
   { set: ['url=postgres://me:pw4711@db/shop'] },
   { set: ['license=L4711'] },
   { setJson: ['{"db": {"password": "pw4711", "pool": 3}}'] },
+  { setJson: ['db={"password": "pw4711", "share": 0.25}'] },
   { setJson: ['users=[{"name": "a", "password": "pw4711"}]'] },
 ])('%j leaves the Release, and the chart gets the same values', (given) => {
   const { helm, uploads } = withoutSecretSets(uploader, given, {
     before: undefined,
     written: undefined,
-    reachesSecret: (value) => value === 'L4711',
+    reachesSecret: (value) => value === 'L4711' || value === '0.25',
   });
   const moved = (helm.valuesFrom ?? []).map((entry, index) => valuesIn(entry, '', uploads[index]) ?? '');
   expect(JSON.stringify(helm)).not.toContain('4711');

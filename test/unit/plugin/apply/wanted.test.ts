@@ -13,7 +13,7 @@ import { chartWith, folderWith } from '../../../integration/apply/fixture.ts';
 import { bytes } from '../cli/io.ts';
 import { release } from '../release.ts';
 
-async function wanted(args: readonly string[], spec?: ReleaseSpec) {
+async function wanted(args: readonly string[], spec?: ReleaseSpec, type: 'kustomize' | 'yaml' = 'kustomize') {
   const flags = readFlags((commandLine(['apply', 'podinfo', ...args]) as ParsedCommand).parsed);
   const named = await readNamed({ flags, name: 'podinfo', io: {} } as Invocation);
   const live = spec && release(undefined, { spec });
@@ -24,7 +24,7 @@ async function wanted(args: readonly string[], spec?: ReleaseSpec) {
     live,
     named,
     flags,
-    typeOf: () => Promise.resolve('kustomize'),
+    typeOf: () => Promise.resolve(type),
   });
 }
 
@@ -54,6 +54,13 @@ async function uploaded(args: readonly string[]): Promise<string[]> {
 const OBJECT = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n';
 const STRAYS = { '.env': 'A=1', '.git/config': 'x', '.git/hooks.yaml': OBJECT };
 const LONG = `${'ü'.repeat(90)}/${'x'.repeat(200)}.yaml`;
+
+test('A kustomization among plain files is not applied raw', async () => {
+  const folder = await folderWith({ 'web/a.yaml': OBJECT, 'web/kustomization.yaml': 'resources: [a.yaml]' });
+  await expect(wanted(['-f', folder])).rejects.toThrow('without their kustomization');
+  const { release: ofGit } = await wanted(['--git', 'https://git.example/shop'], undefined, 'yaml');
+  expect(ofGit.spec.content?.type).toBeUndefined();
+});
 
 describe('Only what the render reads is uploaded', () => {
   test('of a folder', async () => {

@@ -177,3 +177,14 @@ test.each([
   };
   expect(await lint(files, 'app')).toEqual(expected);
 });
+
+test('A hook for the uninstall among plain files is an error, unless their Release follows it', async () => {
+  const hook =
+    '{apiVersion: v1, kind: ServiceAccount, metadata: {name: a, annotations: {helm.sh/hook: pre-delete}}}';
+  const files = {
+    'app/a.yaml': hook,
+    'release.yaml': release('shop', { path: 'app', compatibility: ['ArgoCD'] }),
+  };
+  expect(await lint(files, 'app')).toEqual([1, like(/^error: app.a.yaml.* is a hook for pre-delete/)]);
+  expect(await lint(files, '.')).toEqual([2]);
+});

@@ -106,6 +106,89 @@ test('An upgrade keeps a live password, but renews a certificate and a date', as
   expect(Object.keys(values).filter((key) => values[key] === live[key])).toEqual(['p']);
 });
 
+/** @param text gets the input, and is a template of the key `p` */
+async function upgradeOf(text: (input: string) => string, beside = '') {
+  const chartOf = (input: string) =>
+    `{{ define "p" }}${text(input)}{{ end }}${secret('db', 'p: {{ include "p" . | quote }}')}${beside}`;
+  const { values: live } = await render(chartOf('first'));
+  const { values, notes } = await render(
+    chartOf('other'),
+    { p: live['p'] ?? '' },
+    { revision: 2, isUpgrade: true },
+  );
+  return { before: live['p'] ?? '', after: values['p'] ?? '', notes };
+}
+
+const R = '{{ randAlphaNum 24 }}';
+const HASH = '$2a$10$2b2cU8CPhOTaGrs1HRQuAueS7JTT5ZHsHSzYiFPm1leZck7Mc8T4W';
+
+test.each<[string, (input: string) => string]>([
+  [
+    'a key that ends like another',
+    (v) => `HOST=${v}\nOAUTH_SECRET=given\nSESSION_SECRET=${R}\nCSRF_KEY=${R}\n`,
+  ],
+  [
+    'the same key in two sections',
+    (v) => `smtp:\n  host: ${v}\n  password: ${v}\nadmin:\n  password: ${R}\n`,
+  ],
+  ['two sections whose lines before have changed', (v) => `a: ${v}\npassword: ${R}\nb: ${v}\npassword: ${R}`],
+  ['a literal hash', (v) => `database: ${v}\nhash: "${HASH}"\nkey: ${R}\n`],
+  ['a line of JSON', (v) => `{"host":"${v}","key":"${R}","db":{"user":"${v}","key":"${R}"}}`],
+  ['a URL with another user', (v) => `pg://${v}:${R}@${v}:5432/shop`],
+  ['a line of htpasswd', (v) => `{{ htpasswd "${v}" (randAlphaNum 24) }}`],
+  ['a UUID', (v) => `${v}-id={{ uuidv4 }}`],
+])('An upgrade of a text with %s follows its input, and keeps its random parts', async (_, text) => {
+  const { before, after, notes } = await upgradeOf(text);
+  expect([after, notes]).toEqual([before.replaceAll('first', 'other'), []]);
+});
+
+test.each(['Basic ', ''])(
+  'An upgrade follows the user in %jbase64, and keeps the password',
+  async (start) => {
+    const { before, after } = await upgradeOf((v) => `${start}{{ print "${v}:" (randAlpha 24) | b64enc }}`);
+    expect(atob(after.slice(start.length))).toBe(atob(before.slice(start.length)).replace('first', 'other'));
+  },
+);
+
+test.each(['\n', ' '])(
+  'Beside a kept password, an upgrade renews the hash of a value and a certificate',
+  async (gap) => {
+    const parts = (v: string) => [
+      `hash={{ bcrypt "${v}" }}`,
+      `key=${R}`,
+      'ca={{ (genCA "a" 1).Cert | b64enc }}',
+    ];
+    const { before, after } = await upgradeOf((v) => parts(v).join(gap));
+    expect(after.split(gap).map((part, at) => part === before.split(gap)[at])).toEqual([false, true, false]);
+  },
+);
+
+test('An upgrade keeps a private key, unless it is that of a certificate', async () => {
+  const bundle = secret('trust', 'ca: {{ (genCA "a" 1).Cert | quote }}');
+  const alone = await upgradeOf(() => '{{ genPrivateKey "ecdsa" }}', bundle);
+  const paired = await upgradeOf(() => '{{ $ca := genCA "a" 1 }}{{ $ca.Key }}{{ $ca.Cert }}');
+  expect([alone.after, paired.after.slice(0, 300) === paired.before.slice(0, 300)]).toEqual([
+    alone.before,
+    false,
+  ]);
+});
+
+test('A new section gets a new password, and an upgrade stops if it cannot tell which one to keep', async () => {
+  const section = (name: string) => `${name}:\n  password: ${R}\n`;
+  const { before, after } = await upgradeOf((v) => (v === 'first' ? '' : section('new')) + section('admin'));
+  expect(after).toMatch(new RegExp(`^new:\n  password: \\w{24}\n${before}$`));
+  const renamed = (v: string) => (v === 'first' ? section('a') : section('b') + section('c'));
+  await expect(upgradeOf(renamed)).rejects.toThrow('so the upgrade would replace it');
+});
+
+test('A Job gets a new random name, although a Secret keeps that value', async () => {
+  const job = '---\n{apiVersion: batch/v1, kind: Job, metadata: {name: "migrate-{{ $id }}"}}';
+  const template = `{{ $id := randAlpha 12 | lower }}${secret('db', 'p: {{ $id }}')}${job}`;
+  const first = await render(template);
+  const second = await render(template, first.values, { revision: 2, isUpgrade: true });
+  expect([second.values, second.names[1] === first.names[1]]).toEqual([first.values, false]);
+});
+
 test('The keys that a chart looks up or generates are told from those of its input', async () => {
   const template =
     KEEPS + secret('web', 'token: {{ randAlpha 12 }}, hash: {{ bcrypt "fixed" }}') + secret('plain', 'a: b');
