@@ -260,6 +260,8 @@ class Team {
   }
 
   async #settled(name = 'app', { mayBePinned = false } = {}): Promise<Release> {
+    // A parent is not ready while a hook of its child has failed.
+    if (name === 'parent' && this.#failure !== undefined) return await this.#releases.applied(name);
     const release = await this.#releases.until(({ metadata, status }) => {
       const { observedGeneration, reason = '' } = conditionOf(status?.conditions, 'Ready') ?? {};
       return (
