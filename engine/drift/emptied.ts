@@ -18,9 +18,9 @@ export function likeApply(
   merged: KubeObject,
   manifest: KubeObject,
 ): { patch: object[]; owners: ManagedFields[] } {
-  // An interrupted patch has left an entry, too.
-  const isFormer = ({ manager, operation }: ManagedFields): boolean =>
-    manager === (operation === 'Apply' ? FIELD_MANAGER : MERGE_MANAGER);
+  // An interrupted patch has left an entry, too. The status of a Release has the same manager, who must go on owning it.
+  const isFormer = ({ manager, operation, subresource }: ManagedFields): boolean =>
+    subresource === undefined && manager === (operation === 'Apply' ? FIELD_MANAGER : MERGE_MANAGER);
   const entries = managedFieldsOf(merged);
   const owners = entries
     .filter((entry) => !isFormer(entry))

@@ -22,11 +22,19 @@ import { cronJob, daemonSet, deployment, job, replicaSet, statefulSet } from './
 /** Health of kinds that are healthy as soon as they exist. */
 const plain: HealthCheck = () => healthyByItself('exists');
 
-/** The version of a child with an undecided prune has not failed, so its parent must not take it back at the deadline. */
-const childRelease: HealthCheck = (subject) =>
-  readConditions(subject.status).some(({ type, reason }) => type === 'Ready' && reason === 'PruneUndecided')
-    ? healthy('its version runs, and a removed resource waits for a decision')
-    : anyKind(subject);
+/**
+ * A child that is ready may still record a failure, as of a hook that is allowed to fail. The version of one with an undecided prune has not
+ * failed either, so its parent must not take it back at the deadline.
+ */
+const childRelease: HealthCheck = (subject) => {
+  const ready = readConditions(subject.status).find(({ type }) => type === 'Ready');
+  if (ready?.reason === 'PruneUndecided')
+    return healthy('its version runs, and a removed object waits for a decision');
+  const found = anyKind(subject);
+  const isReady =
+    ready?.status === 'True' && ready.observedGeneration === subject.metadata.value('generation');
+  return isReady && found.state === 'Degraded' ? healthy('it is ready') : found;
+};
 
 export interface KindRule {
   judge: HealthCheck;
