@@ -32,7 +32,7 @@ export async function lose(releases: Releases, loss: Loss): Promise<void> {
   const { pin: _, ...spec } = release.spec;
   const child = { apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'app' }, spec };
   await releases.create({ source: { inline: JSON.stringify(child) } }, { name: 'parent' });
-  await releases.ready('Applied', 'parent');
+  await releases.applied('parent');
   await orphan(releases, 'parent');
 }
 
