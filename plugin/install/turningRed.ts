@@ -31,7 +31,7 @@ const CAUSES: readonly Cause[] = [
     warning:
       'this version refuses a kustomization, or a hook for a deletion, among plain manifests. What runs stays, and its drift is corrected',
     when: 'until its input is clear',
-    fix: 'edit each Release as its lines say. Check the result first with kubectl convoy release diff -f FILE',
+    fix: 'edit each Release as its lines say. To see what building a kustomization would change: kubectl convoy release diff NAME',
   },
 ];
 
