@@ -256,7 +256,8 @@ test('No part of a value of --set is shown: not in the Release, the notes or the
     'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata: {a: {{ .Values.db.password | b64enc }}, b: {{ .Values.license | b64enc }} }';
   const notes =
     'Tag {{ .Values.tag }}: {{ .Values.db.password }} {{ .Values.license | b64enc | b64enc }} {{ .Values.license | upper }}';
-  const chart = await chartWith(secret, { 'templates/NOTES.txt': notes });
+  const shown = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shown}\ndata: {tag: "{{ .Values.tag }}"}';
+  const chart = await chartWith(secret, { 'templates/NOTES.txt': notes, 'templates/shown.yaml': shown });
   const value = marker.text.replaceAll(/[,{\\]/g, '\\$&');
   const run = (...words: string[]) => ends(0, convoy([...words, '-n', releases.namespace]));
   const applied = await run(

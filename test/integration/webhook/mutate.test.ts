@@ -231,7 +231,7 @@ test('the requester of a sync is the authenticated user, regardless of what the 
   expect(await requester()).toBeUndefined();
 });
 
-test('Server-side apply can remove the last entry of a map, and a null that kubectl apply drops gets a warning', async () => {
+test('Server-side apply can remove the last entry of a map, and a null that kubectl apply drops is restored', async () => {
   const apply = (values: object, healthAssessment: object, ...flags: string[]) => {
     const spec = {
       source: { configMap: { name: 'chart' } },
@@ -249,5 +249,8 @@ test('Server-side apply can remove the last entry of a map, and a null that kube
   expect(spec).toEqual(
     expect.objectContaining({ content: { type: 'helm', helm: { values: {} } }, healthAssessment: {} }),
   );
-  expect((await apply({ limits: null }, {})).stderr).toContain('kubectl apply has dropped limits=null');
+  expect(await apply({ limits: null }, {})).toMatchObject({ code: 0 });
+  expect(await get(`${releasesPath(admission.namespace)}/shop`)).toMatchObject({
+    spec: { content: { helm: { values: { limits: null } } } },
+  });
 });

@@ -69,7 +69,7 @@ describe.each([
   ['ingress-nginx', 15],
 ])('%s', NEEDS_DATA, (name, atLeast) => {
   test('is planned completely', () => {
-    const { objects } = render(load(name), {}, OPTIONS);
+    const { objects } = render(load(name), {}, { ...OPTIONS, type: 'yaml' });
     expect(objects.length).toBeGreaterThanOrEqual(atLeast);
     expect(orderProblems(objects)).toEqual([]);
     const planned = planOf(objects).waves.flatMap(({ stages }) => stages.flatMap((stage) => stage.objects));

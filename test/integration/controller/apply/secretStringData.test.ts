@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { ADOPTION_POLICY } from '../../../../api/annotations.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
 
@@ -96,13 +97,19 @@ test('A key that a mutation adds to a Secret is removed when the mutation is rem
   expect(await texts()).toEqual({ kept: 'one' });
 });
 
-test('A key that kubectl apply set is removed when the Release adopts the Secret', async () => {
+test('A key that kubectl apply set is removed once the Release may adopt the Secret', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'convoy-secret-'));
   const file = join(folder, 'secret.json');
   await writeFile(file, JSON.stringify(secret({ stringData: { kept: 'one', gone: 'two' } })));
   await releases.cluster.kubectl('apply', '-n', releases.namespace, '-f', file);
   await rm(folder, { recursive: true });
   await releases.create({ source: { inline: sourceOf(secret({ stringData: { kept: 'one' } })) } });
+  await releases.ready('OwnershipConflict');
+  expect(await texts()).toEqual({ kept: 'one', gone: 'two' });
+
+  const allowed = `${ADOPTION_POLICY}=Always`;
+  await releases.cluster.kubectl('annotate', '-n', releases.namespace, 'secret/keys', allowed);
+  await releases.requestSyncAndWait('allowed');
   await releases.ready('Applied');
   expect(await texts()).toEqual({ kept: 'one' });
 });

@@ -51,7 +51,7 @@ async function storedOutputs(): Promise<string[]> {
   return names.split('\n').filter((name) => name !== '');
 }
 
-test('Random values stay until the chart or its values change, and a password that is looked up stays longer', async () => {
+test('Random values stay until --rerender, and a password that is looked up stays longer', async () => {
   await create(DATABASE);
   const first = await applied();
   expect(first).toMatchObject({ round: '1', state: 'true 1' });
@@ -69,7 +69,7 @@ test('Random values stay until the chart or its values change, and a password th
   await setRound(releases, 2);
   const second = await applied();
   expect(second).toMatchObject({ round: '2', state: 'false 2', password: first['password'] });
-  expect(second['token']).not.toBe(first['token']);
+  expect(second['token']).toBe(first['token']);
 
   expect(await command('release', 'sync', 'app', '--rerender', '--wait')).toMatchObject({ code: 0 });
   const third = await applied();

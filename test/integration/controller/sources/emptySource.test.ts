@@ -36,10 +36,16 @@ describe('A source without objects', () => {
     ['null', 'null\n'],
     ['a List without items', 'apiVersion: v1\nkind: List\nitems: []\n'],
     ['a typed list without items', 'apiVersion: v1\nkind: ConfigMapList\nitems: []\n'],
-    ['a kustomization', 'apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n'],
   ])('is rejected if it contains %s', async (_, inline) => {
     await createApplied();
     await releases.inline(inline);
+    await expectRefused();
+  });
+
+  test('is rejected if it contains only a kustomization that is read as plain YAML', async () => {
+    await createApplied();
+    const inline = 'apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n';
+    await releases.patch({ spec: { source: { inline }, content: { type: 'yaml' } } });
     await expectRefused();
   });
 

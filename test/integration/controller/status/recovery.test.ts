@@ -1,6 +1,7 @@
 // What the losses of the comparison with helm do not draw.
 import { expect, onTestFinished, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
+import { ownerLabels } from '../../../../api/ownership.ts';
 import type { ReleaseStatus } from '../../../../api/release.ts';
 import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
@@ -87,8 +88,11 @@ test('Without its source, a Release corrects drift and stays failed', async () =
 
 test('An install that waits becomes an upgrade if a restore brings its objects meanwhile', async () => {
   await createChart(releases, CHART, { syncPolicy: { mode: 'Manual' } });
-  await releases.ready('WaitingForSync');
-  await releases.createSecret('db', { password: 'FromTheBackupXyz', round: 'earlier' });
+  const waiting = await releases.ready('WaitingForSync');
+  await releases.cluster.api.must('POST', `/api/v1/namespaces/${releases.namespace}/secrets`, {
+    metadata: { name: 'db', labels: ownerLabels(waiting) },
+    stringData: { password: 'FromTheBackupXyz', round: 'earlier' },
+  });
   await releases.requestSyncAndWait('now');
   expect(await passwordIn()).toBe(btoa('FromTheBackupXyz'));
   expect(await kubectl('get jobs -o name')).toBe('job.batch/migrate\n');
