@@ -58,9 +58,10 @@ function placeOf(
 function placeBy({ own, earlier }: Texts, at: number, mark: string): number | null | undefined {
   const [ours, theirs] = [placesIn(own, mark), placesIn(earlier, mark)];
   const context = ours.get(at);
-  const other = [...theirs.values()].includes(context ?? '')
+  const known = new Set(theirs.values());
+  const other = known.has(context ?? '')
     ? undefined
-    : new Set(ours.values()).intersection(new Set(theirs.values()));
+    : new Set([...ours.values()].filter((one) => known.has(one)));
   const [left = [], right = []] = [ours, theirs].map((places) =>
     [...places].flatMap(([place, one]) =>
       (other === undefined ? one === context : !other.has(one)) ? place : [],
