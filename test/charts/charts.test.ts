@@ -84,7 +84,12 @@ test.for(chartsIn(process.env['CONVOY_TEST_CHARTS'] ?? ''))('$name agrees with h
   expect([again.status?.history?.length, again.status?.hooks], 'the same again').toEqual([1, undefined]);
 
   await releases.deleteAndWait();
-  expect(differences(withoutHooks(left), withoutHooks(await live()), isRandom), 'the deletion').toEqual([]);
+  // An intended difference: a generated password stays beside the claims that both tools leave.
+  const hasClaims = (await cluster.kubectl('get', 'pvc', '-n', namespace, '-o', 'name')) !== '';
+  const isPassword = ({ kind, metadata: { name } }: KubeObject) =>
+    kind === 'Secret' && [...random].some((field) => field.startsWith(`Secret ${name} .data.`));
+  const rest = (some: KubeObject[]) => withoutHooks(some.filter((one) => !hasClaims || !isPassword(one)));
+  expect(differences(rest(left), rest(await live()), isRandom), 'the deletion').toEqual([]);
   console.log(`${chart.name} is rendered, installed, applied again and deleted`);
 });
 
