@@ -1,4 +1,4 @@
-import { MAX_REQUEST_ID, MAX_SUPERSEDED } from './limits.ts';
+import { MAX_ASKED_REVISION, MAX_REQUEST_ID, MAX_SUPERSEDED } from './limits.ts';
 import { jsonObjectIn } from './json.ts';
 
 /** The content of the annotation `convoy.kumodo.io/sync`. */
@@ -9,6 +9,10 @@ export interface SyncRequest {
   force: boolean;
   /** Renders a chart again although its input is the same. */
   rerender?: true;
+  /** The request only counts if the source is at this commit, tag or digest, or was at its last fetch. */
+  revision?: string;
+  /** With `revision`: the source is fetched first in any case. */
+  fetch?: true;
   /** Ids of requests that this one replaced before they were handled, latest first. */
   supersedes: readonly string[];
 }
@@ -26,18 +30,29 @@ export type SyncDecision = { join: SyncRequest } | { write: SyncRequest };
 export function parseSyncRequest(text: string): SyncRequest | { invalid: string } {
   const parsed = jsonObjectIn(text);
   if (parsed === undefined) return { invalid: 'it is not a JSON object: write {"id": "…", "force": false}' };
-  const { id, force = false, rerender = false, supersedes = [] } = parsed;
+  const { id, force = false, rerender = false, revision, fetch = false, supersedes = [] } = parsed;
   if (!isRequestId(id)) return { invalid: `id is not a string of 1 to ${MAX_REQUEST_ID} characters` };
   if (typeof force !== 'boolean') return { invalid: 'force is neither true nor false' };
   if (typeof rerender !== 'boolean') return { invalid: 'rerender is neither true nor false' };
+  if (typeof fetch !== 'boolean') return { invalid: 'fetch is neither true nor false' };
+  if (revision !== undefined && !isAskedRevision(revision))
+    return { invalid: `revision is not a string of 1 to ${MAX_ASKED_REVISION} characters` };
   if (!Array.isArray(supersedes) || supersedes.length > MAX_SUPERSEDED || !supersedes.every(isRequestId))
     return { invalid: `supersedes is not a list of at most ${MAX_SUPERSEDED} ids` };
-  return { id, force, ...(rerender && { rerender }), supersedes };
+  const named = revision !== undefined && { revision, ...(fetch && { fetch }) };
+  return { id, force, ...(rerender && { rerender }), ...named, supersedes };
 }
 
 /** Formats the annotation so that parseSyncRequest can read it. */
-export function formatSyncRequest({ id, force, rerender, supersedes }: SyncRequest): string {
-  return JSON.stringify({ id, force, rerender, ...(supersedes.length === 0 ? {} : { supersedes }) });
+export function formatSyncRequest({ id, force, rerender, revision, fetch, supersedes }: SyncRequest): string {
+  return JSON.stringify({
+    id,
+    force,
+    rerender,
+    revision,
+    fetch,
+    ...(supersedes.length === 0 ? {} : { supersedes }),
+  });
 }
 
 /**
@@ -55,7 +70,9 @@ export function joinOrReplace(
   asked: NewSyncRequest,
 ): SyncDecision {
   const waiting = unhandledRequest(annotation, handled);
-  if (waiting === undefined) return { write: { ...asked, supersedes: [] } };
+  // A request for one revision does not stand for a request for any other.
+  if (waiting === undefined || waiting.revision !== asked.revision)
+    return { write: { ...asked, supersedes: [] } };
   const force = waiting.force || asked.force;
   if (force === waiting.force && (asked.rerender ?? waiting.rerender) === waiting.rerender)
     return { join: waiting };
@@ -78,4 +95,8 @@ export function unhandledRequest(
 
 function isRequestId(value: unknown): value is string {
   return typeof value === 'string' && value !== '' && value.length <= MAX_REQUEST_ID;
+}
+
+export function isAskedRevision(value: unknown): value is string {
+  return typeof value === 'string' && value.trim() !== '' && value.length <= MAX_ASKED_REVISION;
 }

@@ -56,3 +56,10 @@ export function withoutControls(line: string): string {
 export function count(number: number, singular: string, plural = `${singular}s`): string {
   return `${number} ${number === 1 ? singular : plural}`;
 }
+
+/** One word of a command that a user may paste into a shell. Every name, path or version that could have other characters passes here. */
+export function shellWord(word: string): string {
+  return /^[\w.,/:@=+-]+$/.test(word) && !word.startsWith('=')
+    ? word
+    : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+}

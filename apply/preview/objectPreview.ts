@@ -28,6 +28,8 @@ export interface ObjectPreview {
   isForNow?: boolean;
   /** Others share it, so that it does not become an object of the Release. */
   isLeftToOthers?: boolean;
+  /** The one of the remarks that says why its pods restart. */
+  restart?: string;
 }
 
 export interface PreviewScope extends OwnershipScope {

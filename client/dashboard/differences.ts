@@ -5,6 +5,7 @@ import type { Session } from '../session/session.ts';
 import { printable, shortDigest } from '../text/text.ts';
 import { imageChangeText } from '../text/versions.ts';
 import type { Difference } from './protocol.ts';
+import { restartText } from '../../engine/plan/restarts.ts';
 
 const NAMED = 3;
 
@@ -23,7 +24,11 @@ export async function differencesOf(session: Session, release: Release | undefin
   }));
 }
 
-function objectText({ object: { kind, name }, action, images }: ChangedObject): string {
-  const what = action === 'changed' && images.length > 0 ? images.map(imageChangeText).join(', ') : action;
+function objectText({ object: { kind, name }, action, images, restartsFor }: ChangedObject): string {
+  const changes = [
+    ...images.map(imageChangeText),
+    ...(restartsFor === undefined ? [] : [restartText(restartsFor)]),
+  ];
+  const what = action === 'changed' && changes.length > 0 ? changes.join(', ') : action;
   return `${kind} ${name} · ${what}`;
 }

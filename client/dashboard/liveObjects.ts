@@ -11,7 +11,8 @@ import { readInventory } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 import { printable } from '../text/text.ts';
 import type { ActionResult, LiveObjects } from './protocol.ts';
-import { quoted, withFlags } from './userAction.ts';
+import { withFlags } from './userAction.ts';
+import { shellWord } from '../../api/text.ts';
 
 const SHOWN = 200;
 const AT_ONCE = 4;
@@ -44,7 +45,7 @@ export async function liveObjectsOf(
     return (found?.items ?? [])
       .filter(({ metadata }) => names.has(metadata.name))
       .map(({ metadata: { name, creationTimestamp: createdAt = '' } }) => {
-        const words = ['kubectl', 'describe', `${resource.plural}${group && `.${group}`}`, quoted(name)];
+        const words = ['kubectl', 'describe', `${resource.plural}${group && `.${group}`}`, shellWord(name)];
         const command = [...words, ...(namespace === '' ? [] : ['-n', namespace])].join(' ');
         return {
           group,

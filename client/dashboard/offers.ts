@@ -10,6 +10,9 @@ import { listedStateNow } from './states.ts';
 import type { UserAction } from './userAction.ts';
 import { isProven } from '../../engine/fleet/evidence/canary.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
+import { revisionWord } from '../../engine/source/revisions.ts';
+import { shownRevisionOf } from '../../engine/summary/remedies.ts';
+import { checksRevisions } from '../act/sync.ts';
 
 export type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<UserAction, 'namespace' | 'name'> };
 
@@ -71,10 +74,14 @@ const SUSPEND: Draft = {
 /** What applies a version that has just failed never comes first. */
 function draftsFor(release: Release): Draft[] {
   const { state } = listedStateNow(release);
+  const shown = checksRevisions(release) ? shownRevisionOf(release) : undefined;
+  const named = shown !== undefined && { revision: revisionWord(shown) };
   const again =
-    state === 'Failed' || state === 'RolledBack' ? [{ ...START_AGAIN, preview: wantedBy(release) }] : [];
+    state === 'Failed' || state === 'RolledBack'
+      ? [{ ...START_AGAIN, wish: { ...START_AGAIN.wish, ...named }, preview: wantedBy(release) }]
+      : [];
   const sync: Draft = {
-    wish: { verb: 'release sync' },
+    wish: { verb: 'release sync', ...named },
     label: 'Sync',
     next: afterSync(release),
     preview: wantedBy(release),

@@ -256,6 +256,8 @@ export interface ReleasePage extends Detail {
   type: 'release';
   revision: string;
   revisionAt?: string;
+  /** The subject and the author of its commit. */
+  commit?: string;
   signature?: string;
   /** The shared login of its source. */
   login?: string;

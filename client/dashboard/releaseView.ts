@@ -34,6 +34,7 @@ import { hasOwnRevisions } from '../../engine/source/place.ts';
 import { signatureOf, signatureText } from '../text/signature.ts';
 import type { ListedState } from '../../engine/summary/listedState.ts';
 import { commitLink } from './commitLink.ts';
+import { commitFactsOf, commitText } from '../../engine/source/revisions.ts';
 
 /** Objects of which the page names the health. */
 const NAMED = 20;
@@ -77,6 +78,7 @@ export async function releaseView(
     row: releaseRow(release, { listed, inventory, pods }, now),
     generation: String(release.metadata.generation),
     revision: shortRevision(source?.revision),
+    ...commitIn(commitText(commitFactsOf(release.status, source?.revision))),
     ...(source?.fetchedAt === undefined ? {} : { revisionAt: source.fetchedAt }),
     ...(then === undefined ? {} : { then }),
     waves: report.waves.map((wave) => waveLine(wave, objectsOf(wave))),
@@ -165,6 +167,10 @@ function editLine(allowance: AllowedDrift): EditLine {
   };
 }
 
+function commitIn(text: string | undefined): { commit?: string } {
+  return text === undefined ? {} : { commit: printable(text) };
+}
+
 function signatureIn(text: string | undefined): { signature?: string } {
   return text === undefined ? {} : { signature: printable(text) };
 }
@@ -179,6 +185,10 @@ function historyOf(release: Release): HistoryLine[] {
     ...signatureIn(signatureText(version)),
     ...defined({ link: commitLink(release.spec.source.git?.url, version.revision) }),
     revision: hasOwnRevisions(release.spec.source) ? shortRevision(version.revision) : '',
+    ...(version.subject !== undefined && {
+      subject: printable(version.subject),
+      author: printable(version.author ?? ''),
+    }),
     ...(version.by !== undefined && { by: printable(version.by) }),
     ...(version.message !== undefined && { message: shortDigest(printable(version.message.slice(0, 600))) }),
     isCurrent: index === 0,

@@ -118,7 +118,7 @@ interface Before {
 
 /** The controller reports what the API server rejects: it may have other rights, and a hook may make room. */
 function asChange(
-  { key, action, error, isLeftToOthers, before, after }: ObjectPreview,
+  { key, action, error, isLeftToOthers, before, after, restart }: ObjectPreview,
   { release, own, other }: Before,
 ): ChangeVerdict {
   const live = own ?? other;
@@ -134,8 +134,9 @@ function asChange(
       ...(keys.length > 0 && { lost: { live, keys } }),
     };
   }
-  if (action === 'unchanged') return { action };
   if (action === 'recreate') return { action: 'change', remark: 'it is deleted and created again' };
+  if (restart !== undefined) return { action: 'change', remark: restart };
+  if (action === 'unchanged') return { action };
   const right = missingRight(error?.cause);
   return { action: 'change', remark: right && `not tested, since you may not ${rightText(right)}` };
 }

@@ -1,4 +1,4 @@
-import type { ObjectKey } from '../../api/object.ts';
+import { keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { type ImageChange, imageChanges } from '../../engine/objects/images.ts';
 import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollout/versions.ts';
@@ -13,11 +13,17 @@ import {
   tellingOf,
 } from './stored.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
+import { planOf } from '../../engine/plan/plan.ts';
+import { followsSettings, SettingChanges } from '../../engine/plan/restarts.ts';
+import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
+import type { Secrecy } from '../compare/secrecy.ts';
 
 export interface ChangedObject {
   object: ObjectKey;
   action: RenderedDiff['action'];
   images: ImageChange[];
+  /** The ConfigMaps and Secrets for whose change its pods restart. */
+  restartsFor?: ObjectKey[];
 }
 
 /** A version that was applied, and how it differs from the one before it. Values of Secrets are hidden. */
@@ -81,17 +87,37 @@ function comparer(
       const [store, { secrecyFor }] = await (opened ??= open());
       const is = await read(store, after);
       const was = before === undefined ? [] : [await read(store, before)];
-      const objects = diffOfRenders(was.flatMap(objectsOf), objectsOf(is), secrecyFor(...was, is))
-        .filter(({ action }) => action !== 'unchanged')
-        .map(({ key, action, ...pair }) => ({
-          object: key,
-          action,
-          images: imageChanges(pair.before, pair.after),
-        }));
-      return { objects: objects.sort((a, b) => Math.sign(b.images.length) - Math.sign(a.images.length)) };
+      const [old, now, secrecy] = [was.flatMap(objectsOf), objectsOf(is), secrecyFor(...was, is)];
+      const restarts = restartsBetween(before?.revision === BEFORE_TAKEOVER ? [] : old, now, secrecy);
+      const objects = diffOfRenders(old, now, secrecy).flatMap(
+        ({ key, action, ...pair }): ChangedObject[] => {
+          const restartsFor = action === 'added' ? undefined : restarts.get(keyString(key));
+          const images = imageChanges(pair.before, pair.after);
+          if (restartsFor !== undefined) return [{ object: key, action: 'changed', images, restartsFor }];
+          return action === 'unchanged' ? [] : [{ object: key, action, images }];
+        },
+      );
+      const rank = ({ images, restartsFor }: ChangedObject): number =>
+        Number(images.length === 0 && restartsFor === undefined);
+      return { objects: objects.sort((a, b) => rank(a) - rank(b)) };
     } catch (error) {
       if (!(error instanceof CliProblem)) throw error;
       return { problem: [error.message, ...error.why.slice(0, 1), ...error.hints.slice(0, 1)].join(': ') };
     }
   };
+}
+
+/** The causes of each workload that restarts, by keyString. */
+function restartsBetween(
+  before: KubeObject[],
+  after: KubeObject[],
+  secrecy: Secrecy,
+): Map<string, ObjectKey[]> {
+  const changes = new SettingChanges(planOf(after), { isGoingBack: false });
+  return new Map(
+    after.filter(followsSettings).flatMap((workload) => {
+      const causes = changes.causesFor(workload, [before]).map((key) => secrecy.sayKey(key));
+      return causes.length === 0 ? [] : [[keyString(secrecy.sayKey(keyOf(workload))), causes]];
+    }),
+  );
 }

@@ -10,6 +10,7 @@ import type { ReleaseRun } from '../run/run.ts';
 import { failureText, HookRunner } from './hookRunner.ts';
 import { TO_RUN_AGAIN } from '../../api/storedPhrases.ts';
 import type { Obstacle } from '../deletion/objects/deleteRequests.ts';
+import { shellWord } from '../../api/text.ts';
 
 /** Whether the hooks in the status are those of the deletion. */
 export function hasDeleteHooks({ status }: Release): boolean {
@@ -92,5 +93,5 @@ async function runPhase(
 
 function without({ metadata: { name, namespace = '' } }: Release): string {
   const patch = JSON.stringify({ spec: { content: { deleteHooks: false } } });
-  return `to go on without delete hooks: kubectl -n ${namespace} patch release ${name} --type merge -p '${patch}'`;
+  return `to go on without delete hooks: kubectl -n ${namespace} patch release ${name} --type merge -p ${shellWord(patch)}`;
 }

@@ -9,6 +9,7 @@ import type { KindFacts } from '../../engine/health/subject.ts';
 import { type JobEnd, jobEndOf } from '../../engine/health/workloads.ts';
 import { type WorkloadPods, workloadPodsOf } from '../../engine/members/pods.ts';
 import { assessWithin, type Share } from './ruleBudget.ts';
+import { restartMarkOf } from '../../engine/plan/restarts.ts';
 
 /** The health of an object, and the rule that decided it; undefined if the rules for its kind did. */
 interface Judgement {
@@ -34,6 +35,8 @@ export interface Observed extends KubeObject, Judgement {
   edited: string;
   /** See hasUndoneFields. */
   isUndone?: true;
+  /** See restartMarkOf. */
+  restartMark?: string;
 }
 
 /** The number of changed fields that a message names. */
@@ -61,6 +64,7 @@ export function observe(object: KubeObject, judging: Judging): Observed {
   const { now, facts, judges } = judging;
   const { name, namespace = '', uid = '', resourceVersion = '', deletionTimestamp } = object.metadata;
   const owner = labelledOwner(object);
+  const restartMark = restartMarkOf(object);
   return {
     apiVersion: object.apiVersion,
     kind: object.kind,
@@ -81,6 +85,7 @@ export function observe(object: KubeObject, judging: Judging): Observed {
     editor: lastOtherManager(object, FIELD_MANAGER),
     edited: lastOtherFields(object, FIELD_MANAGER, NAMED_FIELDS).join(', '),
     ...(hasUndoneFields(object) && { isUndone: true }),
+    ...(restartMark !== undefined && { restartMark }),
   };
 }
 

@@ -14,6 +14,8 @@ import { Prerequisites } from './prerequisites.ts';
 import { purge } from '../deletion/objects/purge.ts';
 import { typesReady } from './waits.ts';
 import { WaveApplier, type WaitingObject, type Waits } from './wave.ts';
+import { withRestarts } from './restarts.ts';
+import { withSettingsFirst } from '../../engine/plan/restarts.ts';
 
 export interface ApplyOptions {
   /** Health for the render; undefined: no wave and no stage waits for health. */
@@ -58,7 +60,10 @@ export async function applyWaves(
   current: CurrentRender,
   options: ApplyOptions,
 ): Promise<AppliedWaves> {
-  const application = new Application(run, current, options);
+  // Without an attempt, this only corrects drift.
+  const isUnderWay = run.stored.release.status?.attempt !== undefined;
+  const plan = isUnderWay ? withSettingsFirst(await withRestarts(run, current)) : current.plan;
+  const application = new Application(run, { ...current, plan }, options);
   const stop = await stopOf(application.applyAll(), run.signal);
   return application.result(stop);
 }

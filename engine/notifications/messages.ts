@@ -7,6 +7,7 @@ import { firstLines, withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
 import type { ReleaseNews } from './news.ts';
 import { isCausedBy, isQueued } from '../summary/reasons.ts';
+import { commitFactsOf, commitText, revisionWord } from '../source/revisions.ts';
 
 const MAX_DETAILS = 10;
 const MAX_LINE = 500;
@@ -19,9 +20,14 @@ export function releaseMessage(release: Release, news: ReleaseNews): Message {
   const { name, namespace = '' } = release.metadata;
   const { event, title, summary, details, remedies, listed } = news;
   const why = `kubectl convoy release why ${name} -n ${namespace}`;
+  const { state, reason } = listed ?? {};
+  const { renderRef, revision } = versionIn(release, reason) ?? {};
+  const facts = commitFactsOf(release.status, revision);
+  const commit = listed && commitText(facts);
   const lines = [
     `Release ${name} in ${namespace}: ${title}`,
     ...(event === 'Recovered' && listed !== undefined ? [`It has recovered. ${summary}`] : [summary]),
+    ...(commit === undefined ? [] : [`Commit ${revisionWord(revision ?? '')}: ${commit}`]),
     ...firstLines(details, MAX_DETAILS).map(
       (line) => `  ${line.slice(0, MAX_LINE)}${line.length > MAX_LINE ? '…' : ''}`,
     ),
@@ -29,12 +35,10 @@ export function releaseMessage(release: Release, news: ReleaseNews): Message {
     ...(event === 'Failed' && !remedies.includes(why) ? ['For the state now:', why] : []),
   ];
   const text = lines.map(withoutControls).join('\n');
-  const { state, reason } = listed ?? {};
-  const { renderRef, revision } = versionIn(release, reason) ?? {};
   return {
     event,
     text,
-    fields: { namespace, release: name, state, reason, summary, renderRef, revision, text },
+    fields: { namespace, release: name, state, reason, summary, renderRef, revision, ...facts, text },
   };
 }
 

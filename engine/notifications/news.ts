@@ -15,6 +15,7 @@ import {
 } from '../summary/listedState.ts';
 import { commitsOfRelease, wantsCommits } from './commits.ts';
 import { isQueued } from '../summary/reasons.ts';
+import { shellWord } from '../../api/text.ts';
 
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 
@@ -129,7 +130,7 @@ function told(release: Release, listed: ListedState, message: string): Omit<Rele
 /** The warning before the end of an emergency edit. */
 export function endingNews({ metadata }: Release, allowance: AllowedDrift): ReleaseNews {
   const { kind, name, paths, until } = allowance;
-  const words = [metadata.name, `${kind.toLowerCase()}/${name}`, ...paths.map((path) => `'${path}'`)];
+  const words = [metadata.name, `${kind.toLowerCase()}/${name}`, ...paths].map(shellWord);
   return {
     event: 'AllowedDriftEnding',
     title: 'an emergency edit ends soon',

@@ -112,3 +112,8 @@ export function notHeld(
   const instead = names.length === 0 ? NO_VERSIONS : `available are ${names.join(', ')}`;
   return `spec.pin: the render store does not contain ${renderRef}; ${instead}`;
 }
+
+/** Whether a pin is applied without a dry run and without gates. */
+export function skipsChecks(pin: Pin | undefined): boolean {
+  return pin?.force === true || pin?.asRollback === true;
+}

@@ -1,5 +1,5 @@
 import type { SourceArchive, SourceFile } from './files.ts';
-import type { ChartDependency } from '../../api/release.ts';
+import type { ChartDependency, CommitNote } from '../../api/release.ts';
 import type { RemoteBase } from './remoteBase.ts';
 
 /** The fetched content of a source. */
@@ -10,6 +10,8 @@ export interface Fetched {
   digest?: string;
   /** Set if the source has `verify`. */
   signer?: string;
+  /** Of Git: its commit, and that of its values. */
+  commitNotes?: CommitNote[];
   /** The name of the shared login that it was fetched with. */
   login?: string;
   files: SourceFile[];

@@ -43,22 +43,47 @@ export function waitingRequest({ metadata, status }: Release): SyncRequest | { i
 
 /** The status with a request taken: it counts as handled from then on, and replaces the active one. */
 export function withRequestTaken(release: Release, request: SyncRequest, now: string): ReleaseStatus {
-  const { status = {}, metadata } = release;
-  const { id, force, supersedes } = request;
-  if (status.sync?.recent?.some((known) => known.id === id) === true) return status;
+  const { status = {} } = release;
+  if (status.sync?.recent?.some(({ id }) => id === request.id) === true) return status;
+  const { recent = [] } = endRequests(status.sync, supersededBy(request.id)) ?? {};
+  const taken = entryOf(release, request, now);
+  const next: ReleaseStatus = { ...status, sync: { recent: [taken, ...recent].slice(0, SYNC_HISTORY) } };
+  if (status.attempt !== undefined) next.attempt = withoutRequest(status.attempt);
+  return next;
+}
+
+/** Why a request for a revision changes nothing. */
+export interface Refusal {
+  why: string;
+  sourceAt?: string;
+}
+
+/** The status with a request answered. The active one stays active. */
+export function withRequestRefused(
+  release: Release,
+  request: SyncRequest,
+  { why, ...refused }: Refusal,
+  now: string,
+): ReleaseStatus {
+  const { status = {} } = release;
+  const entry = {
+    ...entryOf(release, request, now),
+    result: `Refused: ${why}`.slice(0, MAX_RESULT),
+    refused,
+  };
+  const others = (status.sync?.recent ?? []).filter(({ id }) => id !== request.id);
+  const ended = others.filter(({ id }) => id !== status.attempt?.request?.id).slice(SYNC_HISTORY - 2);
+  return { ...status, sync: { recent: [entry, ...others.filter((one) => !ended.includes(one))] } };
+}
+
+function entryOf({ metadata }: Release, { id, force, supersedes }: SyncRequest, at: string): Handled {
   const by = metadata.annotations?.[SYNC_REQUESTED_BY];
-  const taken: Handled = {
-    id,
-    force,
-    at: now,
+  return {
+    ...{ id, force, at },
     // Without a webhook, users can write this annotation themselves.
     ...(by === undefined ? {} : { by: by.slice(0, MAX_ACTOR) }),
     ...(supersedes.length === 0 ? {} : { supersedes: [...supersedes] }),
   };
-  const { recent = [] } = endRequests(status.sync, supersededBy(id)) ?? {};
-  const next: ReleaseStatus = { ...status, sync: { recent: [taken, ...recent].slice(0, SYNC_HISTORY) } };
-  if (status.attempt !== undefined) next.attempt = withoutRequest(status.attempt);
-  return next;
 }
 
 /** The requests after their render was applied, or replaced by a rollback. */

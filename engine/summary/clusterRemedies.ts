@@ -3,13 +3,14 @@ import type { ClusterReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { remedyForError, remedyForNoStatus } from './remedies.ts';
+import { shellWord } from '../../api/text.ts';
 
 type ClusterRemedy = (cluster: Cluster) => string[];
 
 const CLUSTERS = `${RESOURCES.Cluster.plural}.${RESOURCES.Cluster.group}`;
 const editSecret: ClusterRemedy = (cluster) => {
   const { namespace, name } = secretOf(cluster);
-  return [`kubectl -n ${namespace} edit secret ${name}`];
+  return [`kubectl -n ${namespace} edit secret ${shellWord(name)}`];
 };
 
 /** What a user can do about each reason of the Ready condition of a Cluster. */
@@ -19,7 +20,7 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
     const { namespace, name, key } = secretOf(cluster);
     return [
       'Create the Secret, or add the missing key. Convoy uses it immediately:',
-      `kubectl -n ${namespace} create secret generic ${name} --from-file=${key}=KUBECONFIG`,
+      `kubectl -n ${namespace} create secret generic ${shellWord(name)} --from-file=${shellWord(key)}=KUBECONFIG`,
       'If `cluster add` has created the Cluster, run that again with `--force` instead.',
     ];
   },

@@ -2597,6 +2597,9 @@ spec:
                     force:
                       type: boolean
                       description: "If true, the render is applied at once: without a dry run, hooks or gates."
+                    asRollback:
+                      type: boolean
+                      description: "If true, the render is applied like an automatic rollback: without a dry run or gates, and with no hooks but the rollback hooks of a chart. `apply --atomic` sets it."
                   description: A stored render to apply instead of the current one of the source.
                   x-kubernetes-validations:
                     - rule: "[has(self.renderRef), has(self.history)].filter(set, set).size() == 1"
@@ -2817,6 +2820,31 @@ spec:
                       maxItems: 4096
                       x-kubernetes-list-type: atomic
                   description: The render that is being applied or that failed. Stored before the first hook or object, so that a restarted controller continues it. Absent once the render is applied.
+                commitNotes:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - revision
+                      - subject
+                      - author
+                    properties:
+                      revision:
+                        type: string
+                        description: The revision of the source.
+                        maxLength: 1024
+                      subject:
+                        type: string
+                        description: The first line of its message, which may be cut.
+                        maxLength: 120
+                      author:
+                        type: string
+                        description: The name of its author, as the commit gives it.
+                        maxLength: 120
+                    description: One commit.
+                  description: The commits of the revisions from Git that the status names.
+                  maxItems: 64
+                  x-kubernetes-list-type: atomic
                 source:
                   type: object
                   required:
@@ -4115,6 +4143,14 @@ spec:
                             type: string
                             description: The result of the sync.
                             maxLength: 32768
+                          refused:
+                            type: object
+                            properties:
+                              sourceAt:
+                                type: string
+                                description: The revision that the source had instead.
+                                maxLength: 1024
+                            description: Set if the request has named a revision, and has changed nothing.
                           supersedes:
                             type: array
                             items:

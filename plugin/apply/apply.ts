@@ -2,7 +2,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import { NAME_PATTERN } from '../../api/limits.ts';
 import { usageProblem } from '../../client/base/problem.ts';
-import { versionsOf } from '../../engine/rollout/versions.ts';
 import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, unless } from '../../kube/transport/errors.ts';
@@ -17,8 +16,9 @@ import { beginNotes } from './notes.ts';
 import { prepare, type Prepared, wantedAll } from './prepare.ts';
 import type { RolloutView } from './progress.ts';
 import { reportRollouts } from './report.ts';
-import { type Applying, rollOut } from './rollOut.ts';
+import { type Applying, type Replaced, rollOut } from './rollOut.ts';
 import { isRollbackPin } from './wanted.ts';
+import { Unanswered } from './follow.ts';
 
 export const apply: Command = async (given) => {
   refuseConflictingFlags(given);
@@ -33,55 +33,37 @@ export const apply: Command = async (given) => {
   };
   // A pipe can be read only once.
   let named: Promise<Named> | undefined;
-  const stranded = new Set<string | undefined>();
   const attempt = (): Promise<number> =>
-    Driver.use(call, async (driver) => {
-      const { code, ended } = await applyWith(call, driver, () => (named ??= readNamed(call)));
-      for (const { release } of ended.filter(leavesEarlierFailure)) stranded.add(release.metadata.uid);
-      return code;
-    });
-  const code = await attempt().catch((error: unknown) => {
+    Driver.use(call, (driver) => applyWith(call, driver, () => (named ??= readNamed(call))));
+  const attempts = attempt().catch((error: unknown) => {
     if (!(error instanceof LeaseLost)) throw error;
     call.io.stderr.write(
       `Warning: ${error.message} for a while, as after a pause of this machine, and now continues.\n`,
     );
     return attempt();
   });
-  const isInterrupted = INTERRUPTED.includes(code);
-  const replaced = toTakeBack(call).filter(({ metadata }) => isInterrupted || stranded.has(metadata.uid));
-  const isBack = replaced.length > 0 && (await (await import('./atomic.ts')).goBack(call, replaced));
-  if (isBack && isInterrupted)
-    call.io.stderr.write(
-      'Interrupted: the new version was not rolled out. To try again, repeat the command.\n',
-    );
-  return code;
+  const [end] = await Promise.allSettled([attempts]);
+  const replaced = toTakeBack(call);
+  if (replaced.length > 0 && (end.status === 'rejected' || end.value !== 0)) {
+    const waits = end.status === 'fulfilled' || !(end.reason instanceof Unanswered);
+    await (await import('./atomic.ts')).goBack(call, replaced, { waits });
+    if (end.status === 'fulfilled' && end.value !== 1)
+      call.io.stderr.write(
+        'Interrupted: the new version was not rolled out. To try again, repeat the command.\n',
+      );
+  }
+  return await attempts;
 };
 
-/** The exit codes after SIGINT and SIGTERM. */
-const INTERRUPTED = [130, 143];
-
 /** A second attempt has written the same Releases again. */
-function toTakeBack({ flags, replaced }: Applying): Release[] {
-  const first = new Map(replaced.toReversed().map((one) => [one.metadata.uid, one]));
-  return flags.atomic ? [...first.values()] : [];
-}
-
-/** The version has failed before its first object, so the controller has nothing to take back. But what still runs has failed too. */
-function leavesEarlierFailure({ state, release }: RolloutView): boolean {
-  const { lastAttempted, lastHealthy } = release.status ?? {};
-  const [running] = versionsOf(release);
-  return (
-    state.phase === 'failed' &&
-    running?.message !== undefined &&
-    ![lastAttempted?.renderRef, lastHealthy?.renderRef].includes(running.renderRef)
+function toTakeBack({ flags, replaced }: Applying): Replaced[] {
+  const all = Map.groupBy(flags.atomic ? replaced : [], ({ written }) => written.metadata.uid);
+  return [...all.values()].flatMap(([first, ...later]) =>
+    first ? { ...first, written: (later.at(-1) ?? first).written } : [],
   );
 }
 
-async function applyWith(
-  call: Applying,
-  driver: Driver,
-  readFiles: () => Promise<Named>,
-): Promise<{ code: number; ended: RolloutView[] }> {
+async function applyWith(call: Applying, driver: Driver, readFiles: () => Promise<Named>): Promise<number> {
   // 1. Make the Releases that the command line wants.
   void driver.readAhead();
   const wanted = inWriteOrder(
@@ -89,10 +71,7 @@ async function applyWith(
     ({ release }) => release,
   ).flat();
   if (call.flags.dryRun)
-    return {
-      code: await (await import('./print.ts')).printDifference(call, driver.session, wanted),
-      ended: [],
-    };
+    return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
 
   // 2. Render and check them. Up to here, a mistake changes nothing.
   const { prepared, missing } = await prepare(call, driver, wanted);
@@ -104,23 +83,25 @@ async function applyWith(
     {
       ...workOf(prepared),
       before: () => createNamespaces(driver, missing),
-      afterInterrupt: (code) =>
-        INTERRUPTED.includes(code) && toTakeBack(call).length > 0
-          ? '--atomic takes the version back. To end at once, interrupt again'
-          : undefined,
+      afterwards: (isInterrupted) =>
+        toTakeBack(call).length === 0
+          ? undefined
+          : isInterrupted
+            ? '--atomic takes the version back. To end at once, interrupt again'
+            : 'because of --atomic, the version does not continue. To try again, repeat the command',
     },
     async (run) => {
       ended = await rollOut(call, driver, run, prepared);
       return 0;
     },
   );
-  if (interrupted !== 0) return { code: interrupted, ended };
+  if (interrupted !== 0) return interrupted;
 
   // 4. Say how it has ended.
   const { local, wait, retry } = call.flags;
   const code = reportRollouts(call, ended, { isLocal: local, next: stepIfHeld, retries: wait || retry });
   if (code === 0) call.io.stdout.write(await notes());
-  return { code, ended };
+  return code;
 }
 
 function refuseConflictingFlags({ flags, name }: Invocation): void {

@@ -1,70 +1,135 @@
-// Where the controller does not roll back by itself, `apply --atomic` goes back before it exits, as helm does: after a signal, and from the
-// failed version of an earlier command (docs/guides/apply.md, "A cancelled job").
+// The one ending of `apply --atomic` that has not succeeded: the earlier version runs, and nothing more happens until the next command
+// (docs/guides/apply.md, "If --atomic does not succeed").
 import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import { readInventory } from '../../client/session/inventory.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import { lastPassed } from '../../engine/health/passed.ts';
 import { pinnedNumber, versionZeroOf } from '../../engine/rollout/renders.ts';
+import { versionsOf } from '../../engine/rollout/versions.ts';
 import type { Invocation } from '../cli/command.ts';
 import { isTakenBack } from './causes.ts';
 import { Driver } from './drive.ts';
 import { type Begun, followRollouts } from './follow.ts';
-import { refuseOvertaken } from './mark.ts';
+import { refuseOvertaken, withMark } from './mark.ts';
 import type { RolloutView } from './progress.ts';
 import { reportRollouts } from './report.ts';
 import { writePin } from './rollback.ts';
-import { ATOMIC_PIN } from './wanted.ts';
+import type { Replaced } from './rollOut.ts';
+import { withoutTimeout } from './settings.ts';
+import { isUploadedValue, uploadNames } from './uploads.ts';
 import { versionName } from './versionName.ts';
-import { lastPassed } from '../../engine/health/passed.ts';
+import { ATOMIC_REASON, hasSameInput } from './wanted.ts';
+import { isSameSpec, writeRelease } from './write.ts';
 
-/**
- * @param replaced the Releases as they were before the command. After a takeover, the way back is version 0
- * @returns whether there was a way back to wait for
- */
-export async function goBack(given: Invocation, replaced: readonly Release[]): Promise<boolean> {
+/** What a Release needs. `Wait`: the controller is taking the version back, and only a command can bring another one. */
+type Step = 'Nothing' | 'Wait' | 'Suspend' | { pin: string };
+
+/** @param options `waits`: a controller answers, so the command ends when the earlier version runs */
+export async function goBack(
+  given: Invocation,
+  replaced: readonly Replaced[],
+  { waits }: { waits: boolean },
+): Promise<void> {
   // Without a handler, a second signal ends the process.
   const call = { ...given, io: { ...given.io, onInterrupt: () => () => undefined } };
   let ended: RolloutView[] = [];
   await Driver.use(call, async (driver) => {
     const { session } = driver;
+    const steps = await Promise.all(
+      replaced.map(async (one) => stepFor(one, await driver.find(one.written.metadata))),
+    );
+    const due = replaced.filter((_, index) => steps[index] !== 'Nothing');
+    if (due.length === 0) return 0;
+    const releases = due.map(({ written }) => written);
     const inventories = await Promise.all(
-      replaced.map((one) => (call.flags.local ? readInventory(session, one) : Promise.resolve([]))),
+      releases.map((one) => (call.flags.local ? readInventory(session, one) : Promise.resolve([]))),
     );
     const written = inventories.flatMap((entries) => ('unreadable' in entries ? [] : entries.map(entryKey)));
-    return await driver.run({ releases: replaced, written, deleted: [] }, async (run) => {
+    return await driver.run({ releases, written, deleted: [] }, async (run) => {
       const begun: Begun[] = [];
-      for (const before of replaced) {
-        const release = await takeBack(call, driver, before);
+      for (const one of due) {
+        const release = await takeBack(call, driver, one);
         if (release !== undefined) begun.push({ release });
       }
-      if (begun.length === 0) return 0;
+      if (begun.length === 0 || !waits) return 0;
       run.start(begun.map(({ release }) => release));
       ended = await followRollouts(call, session, run, begun);
       return 0;
     });
   });
   reportRollouts(call, ended, { isLocal: call.flags.local, next: () => undefined, retries: true });
-  return ended.length > 0;
 }
 
-/** Pins the version that was healthy before the command. @returns undefined if there is nothing to wait for */
-async function takeBack({ io }: Invocation, driver: Driver, before: Release): Promise<Release | undefined> {
-  const live = await driver.find(before.metadata);
-  const renderRef = lastPassed(before)?.renderRef ?? versionZeroOf(live?.status);
-  if (live === undefined || renderRef === undefined || (live.spec.suspend ?? live.spec.pin) !== undefined)
+/** @throws CliProblem if a later command has written the Release */
+function stepFor({ before, written }: Replaced, live: Release | undefined): Step {
+  if (live === undefined || live.metadata.uid !== written.metadata.uid) return 'Nothing';
+  refuseOvertaken(live, before ?? written);
+  const { metadata, spec, status = {} } = live;
+  // Somebody else has decided about it, or the input of the command was never stored.
+  const isOthers = (metadata.deletionTimestamp ?? spec.pin) !== undefined || spec.suspend === true;
+  if (isOthers || !hasSameInput(live, written)) return 'Nothing';
+
+  const isSeen = status.observedGeneration === metadata.generation;
+  const { status: ready, reason } = readinessOf(live);
+  if (isSeen && isTakenBack(live) && hasOnlyUploads(live))
+    return reason === 'RolledBack' || status.attempt === undefined ? 'Nothing' : 'Wait';
+  const earlier = (before && lastPassed(before)?.renderRef) ?? takenOverIn(live);
+  if (earlier === undefined) return isSeen && ready === 'True' ? 'Nothing' : 'Suspend';
+  const { renderRef, failure } = status.lastAttempted ?? {};
+  const isAtRest =
+    ready === 'True' || (isSameSpec(live, before) && (failure ?? status.attempt) === undefined);
+  return isSeen && renderRef === earlier && isAtRest ? 'Nothing' : { pin: earlier };
+}
+
+/** Version 0, once the takeover has changed an object. Until then, a pin would be the first thing to change them. */
+function takenOverIn(live: Release): string | undefined {
+  return versionsOf(live).length > 1 ? versionZeroOf(live.status) : undefined;
+}
+
+/** Any other input can change by itself, and would then bring the failed version again. */
+function hasOnlyUploads({ spec }: Release): boolean {
+  const { helm: { valuesSource, valuesFrom = [] } = {}, variablesFrom = [] } = spec.content ?? {};
+  const isUpload = (source: Release['spec']['source']): boolean =>
+    uploadNames({ spec: { source } }).length > 0;
+  return (
+    isUpload(spec.source) &&
+    isUpload(valuesSource ?? spec.source) &&
+    valuesFrom.every(isUploadedValue) &&
+    variablesFrom.length === 0
+  );
+}
+
+/** @returns the Release, if its way back has to be waited for */
+async function takeBack(
+  { io }: Invocation,
+  driver: Driver,
+  replaced: Replaced,
+): Promise<Release | undefined> {
+  const live = await driver.find(replaced.written.metadata);
+  const step = stepFor(replaced, live);
+  if (live === undefined || step === 'Nothing') return undefined;
+  if (step === 'Wait') return live;
+  const { name, namespace = '' } = live.metadata;
+  if (step === 'Suspend') {
+    const spec = { ...withoutTimeout(live).spec, suspend: true, suspendReason: ATOMIC_REASON };
+    await writeRelease(
+      driver.session.client,
+      withMark({ ...live, spec }, live, { by: await driver.user() }),
+      live,
+    );
+    io.stdout.write(
+      `Release ${name} in ${namespace} has no version to go back to. It is suspended until the next apply.\n`,
+    );
     return undefined;
-  refuseOvertaken(live, before);
-  const { lastAttempted, observedGeneration } = live.status ?? {};
-  const isSeen = observedGeneration === live.metadata.generation;
-  // The version has failed already, or the command has brought no other one.
-  if (isSeen && (isTakenBack(live) || lastAttempted?.renderRef === renderRef)) return live;
+  }
   // A plain pin would wait for a migration that has outlasted its timeout, and may never end.
   const force = live.status?.hooks?.some(({ runsOn }) => runsOn) === true;
-  const pin = { renderRef, reason: ATOMIC_PIN, ...(force && { force }) };
-  const to = String(pinnedNumber({ ...live, spec: { ...live.spec, pin } }) ?? renderRef);
+  const pin = { renderRef: step.pin, reason: ATOMIC_REASON, asRollback: true, ...(force && { force }) };
+  const to = String(pinnedNumber({ ...live, spec: { ...live.spec, pin } }) ?? step.pin);
   const release = await writePin(driver, live, { pin, to });
-  const { name, namespace = '' } = live.metadata;
   io.stdout.write(
-    `Release ${name} in ${namespace} goes back to ${versionName(release, renderRef)}. It is pinned until the next apply.\n`,
+    `Release ${name} in ${namespace} goes back to ${versionName(release, step.pin)}. It is pinned until the next apply.\n`,
   );
   return release;
 }

@@ -9,7 +9,7 @@ import { ApiError, isForbidden, isUnserved, isAlreadyExists, unless } from '../.
 import { Bell } from '../../runtime/time/bell.ts';
 import { timerMs } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
-import { type Interrupted, interruptible } from '../cli/live.ts';
+import { interruptible } from '../cli/live.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { apiState, installApi, TO_INSTALL, type ApiState } from '../local/api.ts';
 import { checkWork, type Work } from '../local/checkWork.ts';
@@ -155,7 +155,7 @@ export class Driver {
    * Runs a change. With `--local` it first checks the rights of the user, waits for other commands, and installs the CRDs.
    * @param before the first write, such as that of a namespace
    * @param advise a further hint after the timeout
-   * @param afterInterrupt says what the command does next, if it does not just end
+   * @param afterwards says what follows an interrupt or the timeout, if the command does not just end
    * @throws CliProblem with exit code 124 after the timeout
    */
   async run(
@@ -163,7 +163,7 @@ export class Driver {
       timeoutMs?: number;
       before?: () => Promise<void>;
       advise?: (release: Release) => string | undefined;
-      afterInterrupt?: (exitCode: number) => string | undefined;
+      afterwards?: (isInterrupted: boolean) => string | undefined;
     },
     change: (run: Run) => Promise<number>,
   ): Promise<number> {
@@ -183,10 +183,7 @@ export class Driver {
         const isUnseen = this.#presences.some(({ is }) => is === 'unseen');
         return await change({ bell: new Bell(), signal, controller, start: () => undefined, isUnseen });
       } catch (error) {
-        if (interrupted.aborted)
-          io.stderr.write(
-            `Interrupted: ${work.afterInterrupt?.((interrupted.reason as Interrupted).exitCode) ?? rest}.\n`,
-          );
+        if (interrupted.aborted) io.stderr.write(`Interrupted: ${work.afterwards?.(true) ?? rest}.\n`);
         if (error !== timeout.reason) throw interrupted.aborted ? interrupted.reason : error;
         const found = await Promise.allSettled(work.releases.map(({ metadata }) => this.find(metadata)));
         const live = found.flatMap((one) => (one.status === 'fulfilled' && one.value ? one.value : []));
@@ -196,7 +193,7 @@ export class Driver {
         throw new CliProblem(`the command did not finish within ${formatDuration(limitMs)}`, {
           why: live.map((release) => waitsFor(release)),
           hints: [
-            rest,
+            work.afterwards?.(false) ?? rest,
             ...live.flatMap((release) => work.advise?.(release) ?? []),
             ...names.map((name) => `to see what it waits for: kubectl convoy release why ${name}`),
           ],

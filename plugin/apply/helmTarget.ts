@@ -5,6 +5,7 @@ import { printable } from '../../client/text/text.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import { unless } from '../../kube/transport/errors.ts';
 import type { Invocation } from '../cli/command.ts';
+import { shellWord } from '../../api/text.ts';
 
 type Call = Pick<Invocation, 'flags' | 'io'>;
 
@@ -28,7 +29,7 @@ export async function refuseOtherCluster({ flags, io: { env } }: Call, session: 
   if (named !== undefined && isSameServer(named.server, session.server) && isSameNamespace) return;
   throw refusal('HELM_KUBECONTEXT', 'context', {
     why: `helm would use ${context}, and kubectl ${current ?? 'the cluster of this pod'}`,
-    flag: `--context ${context}`,
+    flag: `--context ${shellWord(context)}`,
   });
 }
 

@@ -16,6 +16,7 @@ import { parseDuration } from '../../api/duration.ts';
 import type { Flags } from '../cli/flags.ts';
 import { lastingDeadline } from './settings.ts';
 import { failsCommand, needsForce } from '../../engine/summary/reasons.ts';
+import { failedJobOf } from '../../engine/summary/failedJob.ts';
 
 /** What the command knows about the source as it is now. */
 interface KnownInput {
@@ -28,20 +29,28 @@ interface KnownInput {
   rerenders: boolean;
 }
 
-/** Whether a command tries a version again that has failed. A pipeline that is run again cannot add `--retry`. */
+/**
+ * Whether a command tries a version again whose rollout has failed. A pipeline that is run again cannot add `--retry`, and one that always
+ * passes it must not skip the dry run of another version.
+ */
 export function triesAgain(
   { release, live }: Wanted,
   renderRef: string | undefined,
-  { wait, deadlineMs }: Pick<Flags, 'wait' | 'deadlineMs'>,
+  { retry, wait, deadlineMs }: Pick<Flags, 'retry' | 'wait' | 'deadlineMs'>,
 ): boolean {
-  const { rollout } = live?.status ?? {};
-  if (live === undefined || (rollout?.state !== 'RolledBack' && rollout?.state !== 'Failed')) return false;
-  const isSame = renderRef === undefined ? hasSameInput(release, live) : renderRef === rollout.renderRef;
+  if (live === undefined) return false;
+  const { rollout, lastAttempted, hooks = [] } = live.status ?? {};
+  const isEnded = rollout?.state === 'RolledBack' || rollout?.state === 'Failed';
+  // Without a failure policy, only the reason or a Job says that the version has failed.
+  const isStuck = retry && (needsForce(readinessOf(live).reason) || failedJobOf(live) !== undefined);
+  const failed = isEnded ? rollout : isStuck && !hooks.some(isRunning) ? lastAttempted : undefined;
+  // Force would stop a migration that has outlasted its timeout.
+  if (failed === undefined || hooks.some(({ runsOn }) => runsOn)) return false;
+  const isSame = renderRef === undefined ? hasSameInput(release, live) : renderRef === failed.renderRef;
   const before = deadlineMs === undefined ? lastingDeadline(live) : live.spec.healthAssessment?.deadline;
-  return (
-    isSame &&
-    (wait || parseDuration(release.spec.healthAssessment?.deadline ?? '') !== parseDuration(before ?? ''))
-  );
+  const hasOtherDeadline =
+    parseDuration(release.spec.healthAssessment?.deadline ?? '') !== parseDuration(before ?? '');
+  return isSame && (retry || wait || hasOtherDeadline);
 }
 
 /** Stores a Release. Requests a sync only if the controller would not apply the present source without one, since that runs the hooks again. */
@@ -52,7 +61,7 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
     return { release: await store(session.client, wanted) };
   const request = {
     id: randomUUID(),
-    force: isForced(live, known),
+    force: known.retries,
     ...(known.rerenders && { rerender: true as const }),
   };
   const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), request);
@@ -62,14 +71,6 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
   const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };
   const requested = { ...release, metadata: { ...metadata, annotations } };
   return { release: await store(session.client, { ...wanted, release: requested }), request: request.id };
-}
-
-/** A job with `--retry` may run again while its migration still runs. Nothing has failed then, and force would stop that hook. */
-function isForced(live: Release | undefined, { retries }: KnownInput): boolean {
-  const { hooks = [], rollout } = live?.status ?? {};
-  const hasFailed = rollout?.state === 'RolledBack' || rollout?.state === 'Failed';
-  const isOverdue = hooks.some(({ runsOn }) => runsOn);
-  return retries && live !== undefined && !isOverdue && (hasFailed || !hooks.some(isRunning));
 }
 
 /** Whether the controller may have a revision from before the last push, also for another Release. */
@@ -90,8 +91,10 @@ async function requestIfNeeded(
   const isOtherRender = known.renderRef !== status.lastAttempted?.renderRef;
   const isManual =
     spec.syncPolicy?.mode === 'Manual' && (!isSame || isOtherRender || reason === 'WaitingForSync');
-  const hasFailed = failsCommand(reason) && !needsForce(reason) && (isSame || !isOtherRender);
-  const force = isForced(live, known);
+  // A suspension hides the failure that `--atomic` has ended with.
+  const mayHaveFailed = (failsCommand(reason) && !needsForce(reason)) || live?.spec.suspend === true;
+  const hasFailed = mayHaveFailed && (isSame || !isOtherRender);
+  const force = known.retries;
   if (!force && !isManual && !hasFailed && !(isSame && needsFetch(stored, known)))
     return { release: stored, hasUnreadInput: isSame && isOtherRender && hasOtherInputs(stored, known) };
   const { release, request } = await requestSync(

@@ -31,8 +31,14 @@ export interface Applying extends Invocation {
   /** That of its local files. */
   commit: Promise<string | undefined> | undefined;
   isDeadlineOfTimeout: boolean;
-  /** Gets each written Release that has a version to go back to, as it was before the command, or as it was created. */
-  replaced: Release[];
+  /** Gets each Release that the command may have written. */
+  replaced: Replaced[];
+}
+
+export interface Replaced {
+  /** Undefined if the command has created it. */
+  before: Release | undefined;
+  written: Release;
 }
 
 /** @returns how the rollouts have ended */
@@ -72,20 +78,17 @@ async function write(
   );
   refuseOvertaken(wanted.live, planned.live);
   const release = await marked(call, driver, { wanted, checked });
-  const retries = flags.retry || triesAgain(wanted, renderRef, flags);
   const known = {
     renderRef,
     inputs,
     isFresh: flags.local,
-    retries,
+    retries: triesAgain(wanted, renderRef, flags),
     rerenders: flags.rerender && wanted.live !== undefined,
   };
-  const canGoBack =
-    wanted.live?.status?.lastHealthy !== undefined ||
-    changes?.some(({ action }) => action === 'take over') === true;
-  if (canGoBack && wanted.live !== undefined) call.replaced.push(wanted.live);
+  // An update may be stored although its answer is lost.
+  if (wanted.live !== undefined) call.replaced.push({ before: wanted.live, written: release });
   const written = await storeAndRequest(driver.session, { ...wanted, release }, known);
-  if (canGoBack && wanted.live === undefined) call.replaced.push(written.release);
+  call.replaced.push({ before: wanted.live, written: written.release });
   const { metadata, spec } = written.release;
   const what =
     wanted.live === undefined

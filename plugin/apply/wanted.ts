@@ -64,7 +64,7 @@ export async function wantedOf(given: ApplyInput): Promise<Wanted> {
     given,
     uploader,
   );
-  return endsPin(wanted) ? unpinned(wanted) : wanted;
+  return resumed(endsPin(wanted) ? unpinned(wanted) : wanted);
 }
 
 type Draft = Pick<Wanted, 'release' | 'uploads' | 'notes'> & { uploader: Uploader };
@@ -227,11 +227,11 @@ export function isRollbackPin(release: Release, suffix = ''): boolean {
   );
 }
 
-/** The reason of the pin with which `apply --atomic` goes back. */
-export const ATOMIC_PIN = 'apply --atomic did not succeed';
+/** The reason of the pin with which `apply --atomic` goes back, and of its suspension if it cannot. */
+export const ATOMIC_REASON = 'apply --atomic did not succeed';
 
 export function isCancelled(release: Release): boolean {
-  return release.spec.pin?.reason === ATOMIC_PIN && isRollbackPin(release);
+  return release.spec.pin?.reason === ATOMIC_REASON && isRollbackPin(release);
 }
 
 /** The user has gone back from one input, and now gives another. A job that was cancelled may run again as it is. */
@@ -263,5 +263,16 @@ function unpinned(wanted: Wanted): Wanted {
         ? 'this ends the pin of the earlier --atomic'
         : 'the new input ends the pin of `kubectl convoy rollback`',
     ],
+  };
+}
+
+function resumed(wanted: Wanted): Wanted {
+  const { release, notes } = wanted;
+  if (release.spec.suspend !== true || release.spec.suspendReason !== ATOMIC_REASON) return wanted;
+  const spec = omit(release.spec, 'suspend', 'suspendReason');
+  return {
+    ...wanted,
+    release: { ...release, spec },
+    notes: [...notes, 'this ends the suspension of the earlier --atomic'],
   };
 }

@@ -2,11 +2,15 @@ import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { ApiError, isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
+import { ApiError, isAlreadyExists, isConflict, isUnserved, unless } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { findUploads, removeUploads, settleUploads, upload, uploadNames } from './uploads.ts';
 import { APPLY_MANAGER, type Wanted } from './wanted.ts';
 import { explain } from '../../client/base/explain.ts';
+import { SOURCE_LABEL } from '../../api/annotations.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { labelValue } from '../../api/ownership.ts';
+import { findLive } from '../../kube/find.ts';
 
 /** The controller writes the status often, and each time can cause a conflict. */
 const MAX_TRIES = 20;
@@ -17,20 +21,47 @@ export async function store(client: KubeClient, { release, live, uploads }: Want
   const hasUploads = uploads.length > 0 || (live !== undefined && uploadNames(live).length > 0);
   if (!hasUploads) return await writeRelease(client, release, live);
   const existing = await findUploads(client, release);
-  const all = await upload(client, uploads, { existing, owner: live });
   try {
+    const all = await upload(client, uploads, { existing, owner: live });
     const stored = await writeRelease(client, release, live);
     await settleUploads(client, stored, all);
     return stored;
   } catch (error) {
-    // After any other error, the Release may have been written.
-    if (error instanceof Rejected)
-      await removeUploads(
-        client,
-        all.filter((one) => !existing.includes(one)),
-      );
-    throw error;
+    const [cleanup] = await Promise.allSettled([
+      removeUnused(client, release, { existing, isRejected: error instanceof Rejected }),
+    ]);
+    if (cleanup.status === 'fulfilled' || live !== undefined) throw error;
+    const { message, why, hints } = explain(error);
+    const { name, namespace = '' } = release.metadata;
+    const selector = `${SOURCE_LABEL}=${labelValue(name)}`;
+    throw new CliProblem(message, {
+      why: [...why, `the uploaded files may be left: ${explain(cleanup.reason).message}`],
+      hints: [
+        ...hints,
+        `if the Release does not exist, remove them: kubectl -n ${namespace} delete secrets -l ${selector}`,
+      ],
+      cause: error,
+    });
   }
+}
+
+/** Removes what a failed command has uploaded. Unless its write was rejected, a Release that exists may name these uploads. */
+async function removeUnused(
+  client: KubeClient,
+  release: Release,
+  { existing, isRejected }: { existing: readonly KubeObject[]; isRejected: boolean },
+): Promise<void> {
+  if (
+    !isRejected &&
+    (await findLive(client, RESOURCES.Release, release.metadata).catch(unless(isUnserved))) !== undefined
+  )
+    return;
+  const known = new Set(existing.map(({ metadata }) => metadata.uid));
+  const all = await findUploads(client, release);
+  await removeUploads(
+    client,
+    all.filter(({ metadata }) => !known.has(metadata.uid) && uploadNames(release).includes(metadata.name)),
+  );
 }
 
 class Rejected extends CliProblem {}

@@ -116,6 +116,16 @@ export async function firstLine(input: AsyncIterable<Uint8Array>): Promise<strin
   return text.split('\n')[0] ?? '';
 }
 
+export async function answersYes({ stdin }: Pick<Io, 'stdin'>): Promise<boolean> {
+  return /^y(?:es)?$/i.test((await firstLine(stdin)).trim());
+}
+
+/** Whether a person can answer a question. Some CI systems give their jobs a terminal at which nobody sits. */
+export function isAttended(io: Io, { readsPipe = false } = {}): boolean {
+  const isPipeline = !['', 'false', '0'].includes(io.env['CI'] ?? '');
+  return io.stdout.isTTY && !isPipeline && (readsPipe || io.hasKeyboard?.() === true);
+}
+
 export function warnTo({ stderr }: Pick<Io, 'stderr'>): Warn {
   return (line) => stderr.write(`${line}\n`);
 }

@@ -5,7 +5,7 @@ import { leftBehind } from './statusPage.ts';
 import type { FleetState } from '../../client/fleet/read.ts';
 import { fleetCondition } from './table.ts';
 import { NOT_READY_WITH_IT } from '../../api/storedPhrases.ts';
-import { count } from '../../api/text.ts';
+import { count, shellWord } from '../../api/text.ts';
 import { isLater } from '../../engine/fleet/state/versions.ts';
 import { storeKey } from '../../api/object.ts';
 import { isOutage } from '../../engine/fleet/state/outage.ts';
@@ -81,12 +81,14 @@ export function commands(state: FleetState, { spec, status = {} }: FleetRollout,
   const set = (label: string, version: string | undefined): string[] =>
     version === undefined || version === spec.version
       ? []
-      : command(state, page, label, `set-version ${name} ${version} --expedite`);
+      : command(state, page, label, `set-version ${name} ${shellWord(version)} --expedite`);
   const isDowngrade = status.pause?.signal === 'Downgrade';
   const back = set(spec.completedBefore ? 'Give up' : 'Go back', currentVersion);
   const later = state.members.find((one) => storeKey(one) === status.pause?.member)?.from;
   const keep =
-    isDowngrade && later !== undefined ? command(state, page, 'Keep', `set-version ${name} ${later}`) : [];
+    isDowngrade && later !== undefined
+      ? command(state, page, 'Keep', `set-version ${name} ${shellWord(later)}`)
+      : [];
   if (status.state === 'Completed') {
     // The version before may be the bad one that this rollout has left.
     const before = completedVersions.find((one) => one !== spec.version && !isLater(one, spec.version));
@@ -96,7 +98,7 @@ export function commands(state: FleetState, { spec, status = {} }: FleetRollout,
   const isOfSet = state.fleet.metadata.ownerReferences?.some(({ kind }) => kind === 'ReleaseSet') === true;
   if (isOutage(status.pause) || (isOfSet && status.state === 'Aborted')) return [];
   if (status.state === 'Aborted')
-    return [...command(state, page, 'Go on', `set-version ${name} ${spec.version}`), ...back];
+    return [...command(state, page, 'Go on', `set-version ${name} ${shellWord(spec.version)}`), ...back];
   if (status.state !== 'Paused') return [];
   return [
     ...command(state, page, isDowngrade ? 'Downgrade' : 'Try again', `resume ${name}`),

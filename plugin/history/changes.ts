@@ -13,9 +13,11 @@ import { headline, joinSections, type Page, paragraph } from '../../client/lines
 import { getRelease } from '../../client/session/get.ts';
 import { serverTime } from '../../client/session/serverTime.ts';
 import { withSession } from '../../client/session/session.ts';
-import { ago, shortDigest } from '../../client/text/text.ts';
+import { ago, printable, shortDigest } from '../../client/text/text.ts';
 import { imageChangeText, OUTCOMES, versionName } from '../../client/text/versions.ts';
 import { type Change, type ChangedObject, changesOf } from '../../client/history/changeReport.ts';
+import { restartText } from '../../engine/plan/restarts.ts';
+import { commitText } from '../../engine/source/revisions.ts';
 
 const BY_DEFAULT_MS = 3_600_000;
 const AT_ONCE = 4;
@@ -72,8 +74,10 @@ function nothingFound({ name, flags }: Invocation, namespace: string, sinceMs: n
 function changeLines(change: Change, most: number, page: Page): string[] {
   const { namespace, name, at, outcome, revision, by, message = '', objects = [], problem, goBack } = change;
   const { word, tone } = OUTCOMES[outcome];
+  const commit = commitText(change);
   const lines = [
     `revision ${shortDigest(revision)}${by === undefined ? '' : `, requested by ${by}`}`,
+    ...(commit === undefined ? [] : [`commit ${printable(commit)}`]),
     ...firstLines(message === '' ? [] : message.split('\n'), SHOWN_CAUSES),
     ...(problem === undefined ? [] : [`what differs is not known: ${shortDigest(problem)}`]),
     ...objects.slice(0, most).map(objectLine),
@@ -88,7 +92,8 @@ function changeLines(change: Change, most: number, page: Page): string[] {
 
 const SIGNS = { added: '+', removed: '-', changed: '~', unchanged: ' ' } as const;
 
-function objectLine({ object, action, images }: ChangedObject): string {
-  const changes = action === 'removed' ? [] : images.map(imageChangeText);
+function objectLine({ object, action, images, restartsFor }: ChangedObject): string {
+  const restarts = restartsFor === undefined ? [] : [restartText(restartsFor)];
+  const changes = action === 'removed' ? [] : [...images.map(imageChangeText), ...restarts];
   return `${SIGNS[action]} ${describe(object)}${changes.length === 0 ? '' : `: ${changes.join(', ')}`}`;
 }

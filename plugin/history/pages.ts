@@ -4,6 +4,7 @@ import type { HistoryDiff } from '../../client/history/renders.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { ago, shortDigest } from '../../client/text/text.ts';
 import { lastPassed } from '../../engine/health/passed.ts';
+import { type CommitFacts, commitFactsOf } from '../../engine/source/revisions.ts';
 
 /** The output of `release history diff -o json`. */
 export function historyDiffData({ before, after, objects, notes }: HistoryDiff): unknown {
@@ -58,6 +59,13 @@ export function historyTable(
       shrinkTo: 12,
       dropAt: 2,
     });
+  const commitOf = ({ revision }: HistoryEntry): Partial<CommitFacts> =>
+    commitFactsOf(release.status, revision);
+  if (entries.some((entry) => commitOf(entry).subject !== undefined))
+    columns.push(
+      { header: 'AUTHOR', cell: (entry) => commitOf(entry).author ?? '-', shrinkTo: 8, dropAt: 2 },
+      { header: 'SUBJECT', cell: (entry) => commitOf(entry).subject ?? '-', shrinkTo: 20 },
+    );
   return entries.length === 0 ? [] : table(columns, entries, options);
 }
 
@@ -65,7 +73,15 @@ export function historyTable(
 export function historyData(release: Release): unknown {
   const { name, namespace } = release.metadata;
   const entries = release.status?.history ?? [];
-  return { namespace, name, items: entries.map((entry) => ({ ...entry, now: rolesOf(entry, release) })) };
+  return {
+    namespace,
+    name,
+    items: entries.map((entry) => ({
+      ...entry,
+      ...commitFactsOf(release.status, entry.revision),
+      now: rolesOf(entry, release),
+    })),
+  };
 }
 
 /** If the same render was applied several times, only its newest entry shows the roles. */

@@ -2,6 +2,7 @@
 import { printable } from '../../client/text/text.ts';
 import type { CommandWords } from '../../engine/import/imported.ts';
 import { discreet } from './findings.ts';
+import { shellWord } from '../../api/text.ts';
 
 export interface Phase {
   text: string[];
@@ -108,6 +109,5 @@ function commandsOf(steps: readonly CommandWords[]): string[] {
 
 /** Secrets are hidden first: hiding them afterwards could remove a quote. */
 function quoted(text: string): string {
-  const word = plain(text);
-  return /^[\w./:=,@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  return shellWord(plain(text));
 }

@@ -3,6 +3,7 @@ import type { Release, Source } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { Git } from '../../client/base/git.ts';
 import { isSameRepository, parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { shellWord } from '../../api/text.ts';
 
 type Followed = Pick<NonNullable<Source['git']>, 'url' | 'branch'>;
 
@@ -34,7 +35,7 @@ export function refuseOtherRepository({ remotes }: Clone, url: string): void {
       {
         hints: [
           'check --context, or run the command in a clone of that repository',
-          `in a fork or a mirror, add the repository: git remote add followed ${url}`,
+          `in a fork or a mirror, add the repository: git remote add followed ${shellWord(url)}`,
         ],
       },
     );

@@ -38,6 +38,7 @@ import { type InstallRecord, named } from './record.ts';
 import { Steps } from './steps.ts';
 import { mutate } from '../../engine/mutations/mutate.ts';
 import { Problems } from '../../engine/objects/errors.ts';
+import { shellWord } from '../../api/text.ts';
 
 type Place = NonNullable<InstallRecord['git']>;
 
@@ -245,7 +246,7 @@ async function rewriteFiles(change: Change, { files, clone, place, branch }: Wor
   );
   const deletions = gone.map(
     ({ kind, metadata: { name, namespace } }) =>
-      `  kubectl delete ${kind.toLowerCase()} ${name}${namespace === undefined ? '' : ` -n ${namespace}`}`,
+      `  kubectl delete ${kind.toLowerCase()} ${shellWord(name)}${namespace === undefined ? '' : ` -n ${namespace}`}`,
   );
   call.io.stdout.write(
     textOf([

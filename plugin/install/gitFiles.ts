@@ -16,6 +16,7 @@ import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { documents } from '../print/documents.ts';
 import { type Plan, without } from './plan.ts';
 import { type InstallRecord, recordObject } from './record.ts';
+import { shellWord } from '../../api/text.ts';
 
 const HEADINGS = {
   'convoy.yaml':
@@ -86,13 +87,11 @@ export class GitFiles {
       .find(existsSync);
     const isUnlisted =
       listing !== undefined && !(await readFile(listing, 'utf8')).includes('convoy/root.yaml');
-    const paths = [this.folder, ...(isUnlisted ? [listing] : [])].map(
-      (path) => `'${path.replaceAll("'", String.raw`'\''`)}'`,
-    );
+    const paths = [this.folder, ...(isUnlisted ? [listing] : [])].map(shellWord);
     return [
       ...(isUnlisted ? [`Add convoy/convoy.yaml and convoy/root.yaml to the resources of ${listing}.`] : []),
       'Nothing was pushed. Commit the files:',
-      `  git add ${paths.join(' ')} && git commit -m '${subject}' && git push`,
+      `  git add ${paths.join(' ')} && git commit -m ${shellWord(subject)} && git push`,
       ...afterPush,
     ];
   }

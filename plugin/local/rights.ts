@@ -1,6 +1,6 @@
 import pMap from 'p-map';
 import { RESOURCES } from '../../api/group.ts';
-import { firstLines } from '../../api/text.ts';
+import { firstLines, shellWord } from '../../api/text.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { LEASES } from '../../kube/lease/record.ts';
 import { type ApiResource, SECRETS } from '../../kube/resource.ts';
@@ -78,10 +78,9 @@ export function lacksRights(lines: readonly string[], hints: readonly string[]):
 export async function commandsForAdministrator(client: KubeClient, namespace: string): Promise<string[]> {
   const user = (await ownUser(client)) ?? 'USER';
   const binding = `convoy-local-${user.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-')}`;
-  const quoted = /^[\w.:@-]+$/.test(user) ? user : `'${user.replaceAll("'", String.raw`'\''`)}'`;
   return [
     'ask an administrator of the cluster to run:',
     'kubectl convoy install --local',
-    `kubectl -n ${namespace} create rolebinding ${binding} --clusterrole=convoy-local --user=${quoted}`,
+    `kubectl -n ${namespace} create rolebinding ${binding} --clusterrole=convoy-local --user=${shellWord(user)}`,
   ];
 }

@@ -8,7 +8,7 @@ import { CliProblem } from '../../client/base/problem.ts';
 import { remedyFactsOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import { type Asked, requestSync } from '../../client/act/sync.ts';
+import type { Asked } from '../../client/act/sync.ts';
 import { Follower } from '../../client/follow/follower.ts';
 import type { SyncState } from '../../client/follow/verdict.ts';
 import { showProgress } from '../page/progress.ts';
@@ -16,6 +16,7 @@ import { askedData } from './asked.ts';
 import { askedText } from '../../client/lines/asked.ts';
 import { doneText, syncLines, syncPage, type RequestView, waitsFor } from './syncPage.ts';
 import { readEnding } from '../../api/syncResult.ts';
+import { askSync } from './askSync.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
@@ -27,12 +28,8 @@ const DEFAULT_TIMEOUT_MS = 600_000;
 export async function followSync(invocation: Invocation): Promise<number> {
   const { flags, name = '', io } = invocation;
   return await whileConnected(invocation, async (session, interrupted) => {
-    const asked = await requestSync(session, name, flags);
+    const asked = await askSync(invocation, session, interrupted);
     if (!isData(invocation)) io.stdout.write(askedText(asked));
-    if (asked.release.status?.local !== undefined) {
-      const { presenceIn } = await import('../local/presence.ts');
-      if ((await presenceIn(session, session.namespace)).is === 'unseen') throw notHandled(asked.release);
-    }
     const limitMs = flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const timeout = AbortSignal.timeout(limitMs);
     const signal = AbortSignal.any([interrupted, timeout]);
@@ -69,12 +66,6 @@ export async function followSync(invocation: Invocation): Promise<number> {
       if (interrupted.aborted) io.stderr.write('The sync continues without this command.\n');
       throw error;
     }
-  });
-}
-
-function notHandled({ metadata: { name, namespace = '' } }: Release): CliProblem {
-  return new CliProblem(`no controller runs for ${name} in ${namespace}, so the request stays pending`, {
-    hints: [`to handle it now: kubectl convoy apply ${name} -n ${namespace} --local`],
   });
 }
 

@@ -4,14 +4,14 @@ import { outputOf } from '../cli/printObjects.ts';
 import { dataText } from '../../client/lines/data.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { asShown } from '../../client/session/controllers.ts';
-import { withSession } from '../../client/session/session.ts';
-import { requestSync } from '../../client/act/sync.ts';
+import { whileConnected } from '../cli/connected.ts';
+import { askSync } from './askSync.ts';
 import { askedData } from './asked.ts';
 import { askedText } from '../../client/lines/asked.ts';
 
 /** `release sync NAME`: requests a sync, and with --wait waits for its result. */
 export const releaseSync: Command = async (invocation) => {
-  const { flags, name = '', io } = invocation;
+  const { flags, io } = invocation;
   if (flags.timeoutMs !== undefined && !flags.wait)
     throw usageProblem('--timeout requires --wait', 'add --wait');
   const output = outputOf(flags, 'table', 'json', 'yaml');
@@ -19,11 +19,11 @@ export const releaseSync: Command = async (invocation) => {
     const { followSync } = await import('./followSync.ts');
     return await followSync(invocation);
   }
-  const asked = await withSession(flags, io.env, async (session) => {
-    const made = await requestSync(session, name, flags);
+  return await whileConnected(invocation, async (session, interrupted) => {
+    const made = await askSync(invocation, session, interrupted);
     const [release] = await asShown(session, [made.release] as const, warnTo(io));
-    return { ...made, release };
+    const asked = { ...made, release };
+    io.stdout.write(output === 'table' ? askedText(asked) : await dataText(askedData(asked), output));
+    return 0;
   });
-  io.stdout.write(output === 'table' ? askedText(asked) : await dataText(askedData(asked), output));
-  return 0;
 };

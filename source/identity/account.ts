@@ -12,6 +12,7 @@ import { KubeError } from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { LoginError } from './login.ts';
+import { shellWord } from '../../api/text.ts';
 
 /** The shortest time that Kubernetes grants. */
 export const TOKEN_LIFE_MS = 600_000;
@@ -56,7 +57,7 @@ export class LoginAccount {
       if (value === undefined && one.isOptional === true) return [];
       if (value !== undefined && one.pattern.test(value)) return [[one.name, value] as const];
       throw new LoginError(
-        `${this.label} cannot log in to ${provider}: its annotation ${one.name} is ${value === undefined ? 'missing' : 'not valid'}: kubectl -n ${namespace} annotate serviceaccount ${name} --overwrite ${one.name}=${one.example}`,
+        `${this.label} cannot log in to ${provider}: its annotation ${one.name} is ${value === undefined ? 'missing' : 'not valid'}: kubectl -n ${namespace} annotate serviceaccount ${name} --overwrite ${shellWord(`${one.name}=${one.example}`)}`,
       );
     });
     this.annotations = Object.fromEntries(read);

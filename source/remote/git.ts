@@ -25,6 +25,7 @@ import { appLogin } from './githubApp.ts';
 import { LIST_MODULES, submodulesIn, withUrls } from './gitModules.ts';
 import type { Submodule } from '../../engine/source/files.ts';
 import { type Trust, Untrusted } from '../verify/trust.ts';
+import { MAX_COMMIT_TEXT } from '../../api/limits.ts';
 
 export type GitSource = NonNullable<Release['spec']['source']['git']>;
 
@@ -247,10 +248,18 @@ class GitFetch {
     await writeFile(join(this.#repository, 'info', 'attributes'), ATTRIBUTES);
     const commit = await this.#download({ ref, commit: listed }, env);
     const signed = await this.#verify({ ref, commit }, env);
-    await this.#git(['archive', '--format=tar.gz', `--output=${file}`, commit], env);
+    const [described] = await Promise.all([
+      this.#git([...DESCRIBE, commit, '--'], env),
+      this.#git(['archive', '--format=tar.gz', `--output=${file}`, commit], env),
+    ]);
+    const [author = '', subject = ''] = described
+      .split('\0')
+      .map((text) => Array.from(text.trim()).slice(0, MAX_COMMIT_TEXT).join(''));
+    const revision = revisionOf({ name, commit });
     return {
       ...signed,
-      revision: revisionOf({ name, commit }),
+      revision,
+      commitNotes: [{ revision, subject, author }],
       files: [],
       archives: [{ folder: '', label: url, content: file, submodules: await this.#submodules(commit, env) }],
     };
@@ -399,6 +408,14 @@ function firstLine(text: string): string {
 }
 
 /** `main@sha1:…`, as Flux writes it. */
+/** Prints the author and the subject of a commit. Git cuts them, since they can be of any length. */
+const DESCRIBE = [
+  'log',
+  '-1',
+  '--encoding=UTF-8',
+  `--format=%<(${MAX_COMMIT_TEXT},trunc)%an%x00%<(${MAX_COMMIT_TEXT},trunc)%s`,
+];
+
 function revisionOf({ name, commit }: Pick<Target, 'name' | 'commit'>): string {
   const digest = `${hashOf(commit)}:${commit}`;
   return name === commit ? digest : `${name}@${digest}`;

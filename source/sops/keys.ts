@@ -5,6 +5,7 @@ import { OWN_MACHINE } from '../../runtime/program/ownMachine.ts';
 import { type Logins, secretData } from '../read/secretOf.ts';
 import { hash } from 'node:crypto';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import { shellWord } from '../../api/text.ts';
 
 /** The keys in the output of `age-keygen`. */
 export function identitiesIn(text: string): string[] {
@@ -37,7 +38,7 @@ export async function fetchKeys(
     .filter(([key]) => key.endsWith('.agekey'))
     .flatMap(([, value]) => identitiesIn(value));
   const lack = secret === undefined ? 'does not exist' : 'has no age key under a name that ends in .agekey';
-  const create = `kubectl -n ${namespace} create secret generic ${name} --from-file=identity.agekey=KEY_FILE`;
+  const create = `kubectl -n ${namespace} create secret generic ${shellWord(name)} --from-file=identity.agekey=KEY_FILE`;
   const whyNone =
     secretRef === undefined
       ? `an identity opens no file for age: name a Secret in spec.content.decryption.sops.secretRef, and create it: ${create}`

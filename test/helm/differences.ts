@@ -88,6 +88,13 @@ export const DIFFERENCES: readonly Difference[] = [
       fact.endsWith(' random') && convoy !== undefined && convoy === past.at(-2)?.facts[fact],
   },
   {
+    row: [
+      'a version changes a ConfigMap or Secret that pods read at their start',
+      'leaves the pods',
+      '[replaces them](applying.md#changed-settings)',
+    ],
+  },
+  {
     row: ['a takeover with another chart or other values', 'makes new random values', 'keeps them'],
     explains: ({ fact, helm, convoy, past }) => {
       const at = past.findIndex(({ step }) => step.is === 'takeover');

@@ -75,6 +75,11 @@ function Entry({ line, before, difference, compare }: EntryProps) {
         </span>
       </span>
       <span class="says">
+        {line.subject !== undefined && (
+          <span class="line">
+            {line.subject} <span class="note">by {line.author}</span>
+          </span>
+        )}
         {difference?.lines.map((text) => (
           <span key={text} class="line">
             {text}

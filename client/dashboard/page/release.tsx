@@ -37,6 +37,7 @@ function Page({ page }: { page: ReleasePage }) {
         {revision !== '' && (
           <span class="revision">
             revision {revision}
+            {page.commit !== undefined && ` ${page.commit}`}
             {revisionAt !== undefined && (
               <>
                 , fetched <Since time={revisionAt} /> ago

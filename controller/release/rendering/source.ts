@@ -16,18 +16,27 @@ export interface ReadSource {
   isSuperseded: boolean;
 }
 
-/** Reads the sources; changes after this call reconcile the Release again. @throws SourceError, Halt */
+/**
+ * Reads the sources; changes after this call reconcile the Release again.
+ * @param options `fetches`: a request asks the servers again, since it may follow a push
+ * @throws SourceError, Halt
+ */
 export async function readSource(
   run: ReleaseRun,
   request: SyncRequest | undefined,
-  onOwn: (own: Fetched) => void,
+  { onOwn = () => undefined, fetches = true }: { onOwn?: (own: Fetched) => void; fetches?: boolean },
 ): Promise<ReadSource> {
   const { services, release, signal } = run;
   const { sources, remoteSources } = services;
   const key = storeKey(release);
   await sources.follow(key, release, signal);
   const { namespace = '' } = release.metadata;
-  const reader = { release: key, namespace, maxAgeMs: intervalMs(release), request: request?.id };
+  const reader = {
+    release: key,
+    namespace,
+    maxAgeMs: intervalMs(release),
+    request: fetches ? request?.id : undefined,
+  };
   const parts = new Set<string>();
   let problem: SourceError | undefined;
   let refusal: SourceError | undefined;

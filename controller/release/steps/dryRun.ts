@@ -10,6 +10,7 @@ import type { Rolling } from '../health/rollout.ts';
 import { createNamespace, wantedNamespace } from '../../../apply/object/targetNamespace.ts';
 import { recordTakeover } from '../applying/versionZero.ts';
 import { type Preparation, type Prepared, asTested, storeAttempt } from './attempt.ts';
+import { skipsChecks } from '../../../engine/rollout/renders.ts';
 
 /** A dry run that takes longer is reported in the status (ms). */
 const LONG_TEST_MS = 1_000;
@@ -37,8 +38,7 @@ async function sendDryRun(
 ): Promise<{ isTested: boolean; jobs: JobRecord[] }> {
   let foreign: KubeObject[] | undefined;
   const options = {
-    isForced:
-      attempt !== undefined && (attempt.request?.force === true || run.release.spec.pin?.force === true),
+    isForced: attempt !== undefined && (attempt.request?.force === true || skipsChecks(run.release.spec.pin)),
     isSkipped: attempt?.dryRunPassed !== false,
     onForeign: (tested: KubeObject[]) => void (foreign = tested),
   };

@@ -7,6 +7,7 @@ import type { Situation } from './situation.ts';
 import { isDue, isLive } from '../members/updates.ts';
 import { closureAt } from '../../time/windows.ts';
 import { isGuardedBy, wantedWaveOf } from '../members/waves.ts';
+import { shellWord } from '../../../api/text.ts';
 
 /** What keeps the members of a wave from being scheduled. */
 export function holdOf(situation: Situation, rollout: FleetRollout, wave: number): Hold | undefined {
@@ -49,7 +50,7 @@ function approvalOf(situation: Situation, rollout: FleetRollout, wave: number): 
   const first = firstUnapproved(situation, rollout);
   if (first > wave) return undefined;
   const { name, namespace = '' } = situation.fleet.metadata;
-  const command = `kubectl convoy fleet approve ${name} --version ${rollout.spec.version} --wave ${first} -n ${namespace} --reason "…"`;
+  const command = `kubectl convoy fleet approve ${name} --version ${shellWord(rollout.spec.version)} --wave ${first} -n ${namespace} --reason "…"`;
   return { for: 'Approval', message: `wave ${first} needs an approval: ${command}` };
 }
 

@@ -11,6 +11,7 @@ import { issuerOf } from '../../../kube/issuer.ts';
 import { isForbidden, unless } from '../../../kube/transport/errors.ts';
 import type { Flags } from '../../cli/flags.ts';
 import { certificatesIn } from './kubeconfig.ts';
+import { shellWord } from '../../../api/text.ts';
 
 export interface Login {
   kubeconfig: Kubeconfig & Required<Pick<Kubeconfig, 'server' | 'identity'>>;
@@ -120,7 +121,7 @@ export async function trustLines(
       ? []
       : [
           'Then say whom it logs in as:',
-          `  kubectl -n ${namespace} annotate serviceaccount ${name} ${lacking.map((one) => `${one.name}=${one.example}`).join(' ')}`,
+          `  kubectl -n ${namespace} annotate serviceaccount ${name} ${lacking.map((one) => shellWord(`${one.name}=${one.example}`)).join(' ')}`,
         ]),
     '',
   ].map((line) => printable(line));

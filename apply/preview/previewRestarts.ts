@@ -1,0 +1,54 @@
+import { keyString, type KubeObject } from '../../api/object.ts';
+import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
+import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
+import { restartMarkOf, restartText, settingNames } from '../../engine/plan/restarts.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
+import { findRestarts, type Restarts } from '../send/restarts.ts';
+import { type FoundChunk, listChunks, readRender } from '../stored/renderSecrets.ts';
+import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
+
+/** Decides as the controller does, from the renders in the Secrets of the Release. */
+export async function previewRestarts(
+  { home, release, render, inventory, isGoingBack }: PreviewScope,
+  plan: Plan,
+  readLive: (workload: PlannedObject) => Promise<KubeObject | undefined>,
+): Promise<Restarts> {
+  let listing: Promise<FoundChunk[]> | undefined;
+  const load = async (renderRef: string): Promise<KubeObject[]> => {
+    const chunks = await (listing ??= listChunks(home, release));
+    const { text } = await readRender(home, release, { renderRef, chunks }, unpackRender);
+    return JSON.parse(text) as KubeObject[];
+  };
+  return await findRestarts(plan, {
+    ...{ release, inventory, isGoingBack },
+    renderRef: render.renderRef,
+    markOf: async (workload) => {
+      const live = await readLive(workload).catch(unless(isForbidden));
+      return live && restartMarkOf(live);
+    },
+    load: (ref) => load(ref).catch(unless(isForbidden, (error) => error instanceof RenderUnreadable)),
+  });
+}
+
+/** Says for each workload why its pods restart, or that they may. */
+export function withRestartRemarks(
+  previews: readonly ObjectPreview[],
+  { plan, unknown }: Restarts,
+): ObjectPreview[] {
+  const remarks = new Map<string, string>();
+  for (const { key, restart } of objectsOfPlan(plan))
+    if (restart !== undefined) remarks.set(keyString(key), restartText(restart.causes));
+  const stay = new Set(previews.flatMap(({ key, action }) => (action === 'unchanged' ? keyString(key) : [])));
+  for (const { workload, settings } of unknown) {
+    const changing = settings.filter((key) => !stay.has(keyString(key)));
+    if (changing.length > 0)
+      remarks.set(
+        keyString(workload),
+        `its pods may restart for a change of ${settingNames(changing)}: you cannot read the version that they run`,
+      );
+  }
+  return previews.map((preview) => {
+    const restart = preview.action === 'create' ? undefined : remarks.get(keyString(preview.key));
+    return restart === undefined ? preview : { ...preview, restart, remarks: [...preview.remarks, restart] };
+  });
+}

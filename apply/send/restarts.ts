@@ -1,0 +1,78 @@
+// Finds the workloads whose pods run with other settings than a version has (docs/reference/applying.md, "Changed settings"). It compares
+// stored renders, so that no digest of a value has to be written anywhere.
+import pMap from 'p-map';
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
+import { followsSettings, restartMarkFor, SettingChanges } from '../../engine/plan/restarts.ts';
+import { rendersToKeep, versionZeroOf } from '../../engine/rollout/renders.ts';
+import { CONCURRENCY } from '../cluster/cluster.ts';
+import type { Inventory } from '../stored/inventory.ts';
+
+export interface RestartScope {
+  release: Release;
+  renderRef: string;
+  isGoingBack: boolean;
+  inventory: Inventory | undefined;
+  /** The mark of the live workload. */
+  markOf: (workload: PlannedObject) => Promise<string | undefined> | string | undefined;
+  /** The objects of a stored render; undefined if it cannot be read. */
+  load: (renderRef: string) => Promise<readonly KubeObject[] | undefined>;
+}
+
+export interface Restarts {
+  /** With `restart` for each workload whose pods have to be replaced. */
+  plan: Plan;
+  /** The workloads whose earlier settings are not known, and what they read. */
+  unknown: { workload: ObjectKey; settings: ObjectKey[] }[];
+}
+
+/** A workload that the Release has not applied yet is created or taken over, and never restarts. */
+export async function findRestarts(plan: Plan, scope: RestartScope): Promise<Restarts> {
+  const { release, renderRef, inventory } = scope;
+  const workloads = objectsOfPlan(plan).filter(
+    ({ key, object }) => inventory?.get(key)?.uid !== undefined && followsSettings(object),
+  );
+  if (workloads.length === 0) return { plan, unknown: [] };
+  const { status = {} } = release;
+  const byMark = new Map(
+    [...rendersToKeep(release, status)].map((ref) => [restartMarkFor(release, ref), ref]),
+  );
+  const mark = restartMarkFor(release, renderRef);
+  const changes = new SettingChanges(plan, scope);
+  const loaded = new Map<string, ReturnType<RestartScope['load']>>();
+  const due = new Map<PlannedObject, PlannedObject>();
+  const unknown: Restarts['unknown'] = [];
+
+  const look = async (planned: PlannedObject): Promise<void> => {
+    const { key, object } = planned;
+    const settings = changes.readBy(object);
+    if (settings.length === 0) return;
+    const liveMark = await scope.markOf(planned);
+    if (liveMark === mark) return;
+    // The mark is exact. The inventory is written later, and names the last version that has reached the workload.
+    const reached = inventory?.get(key)?.health?.renderRef ?? status.lastSuccessful?.renderRef;
+    const earlier = [byMark.get(liveMark ?? ''), reached]
+      .filter((ref) => ref !== undefined)
+      .filter((ref) => ref !== renderRef && ref !== versionZeroOf(status));
+    const read = await Promise.all(earlier.map((ref) => loaded.getOrInsertComputed(ref, scope.load)));
+    const renders = read.filter((render) => render !== undefined);
+    if (renders.length === 0 && earlier.length > 0) unknown.push({ workload: key, settings });
+    const causes = changes.causesFor(object, renders);
+    if (causes.length > 0) due.set(planned, { ...planned, restart: { mark, causes } });
+  };
+  await pMap(workloads, look, { concurrency: CONCURRENCY });
+  return { plan: due.size === 0 ? plan : withReplaced(plan, due), unknown };
+}
+
+/** The waves of a rollback are not those of its objects, so they are not made again. */
+function withReplaced(plan: Plan, replaced: ReadonlyMap<PlannedObject, PlannedObject>): Plan {
+  const waves = plan.waves.map((wave) => ({
+    ...wave,
+    stages: wave.stages.map((stage) => ({
+      ...stage,
+      objects: stage.objects.map((planned) => replaced.get(planned) ?? planned),
+    })),
+  }));
+  return { ...plan, waves };
+}

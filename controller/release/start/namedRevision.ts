@@ -1,0 +1,38 @@
+// A sync request that names a revision is only taken if the source has it (docs/reference/rollout.md, "Manual mode").
+import type { SyncRequest } from '../../../api/syncRequest.ts';
+import { withoutControls } from '../../../api/text.ts';
+import { commitFactsOf, commitText, namesRevision } from '../../../engine/source/revisions.ts';
+import type { Refusal } from '../../../engine/status/syncRequests.ts';
+import { haltOf } from '../../base/haltOf.ts';
+import type { ReleaseRun } from '../../run/run.ts';
+import { type ReadSource, readSource } from '../rendering/source.ts';
+
+/**
+ * Looks at the last fetch first, since a new one could replace the version that waits.
+ * @returns the source with that revision, which this reconcile has to render, or why there is none
+ * @throws Halt while a fetch takes long
+ */
+export async function readRevision(
+  run: ReleaseRun,
+  request: SyncRequest,
+  asked: string,
+): Promise<ReadSource | Refusal> {
+  if (run.release.spec.pin !== undefined)
+    return { why: 'the Release is pinned, and does not read its source' };
+  const read = (fetches: boolean): Promise<ReadSource> => readSource(run, request, { fetches });
+  const isAsked = ({ content }: ReadSource): boolean => namesRevision(asked, content.revision);
+  try {
+    const last = request.fetch === true ? undefined : await read(false);
+    const source = last !== undefined && isAsked(last) ? last : await read(true);
+    if (isAsked(source)) return source;
+    const { revision, commitNotes = [] } = source.content;
+    const commit = commitText(commitFactsOf({ commitNotes }, revision));
+    const why = `the source is at ${revision}${commit === undefined ? '' : `, ${withoutControls(commit)}`}`;
+    return { why, sourceAt: revision };
+  } catch (error) {
+    run.signal.throwIfAborted();
+    const halt = haltOf(error);
+    if (halt.stage === undefined) throw halt;
+    return { why: run.redaction.apply(`the source cannot be read: ${halt.message}`) };
+  }
+}

@@ -1,0 +1,163 @@
+// Which pods a version replaces because it changes their settings (docs/reference/applying.md, "Changed settings").
+import { hash } from 'node:crypto';
+import { RESTARTED_FOR } from '../../api/annotations.ts';
+import { keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { isConfig, readable } from '../chart/output.ts';
+import { escapedKey, textAt, valueAt } from '../objects/pointer.ts';
+import { settingsOf } from '../objects/settings.ts';
+import { isMap } from '../objects/value.ts';
+import { chartPhasesOf, readAnnotations } from './annotations.ts';
+import { objectsOfPlan, objectsOfWave, type Plan, type PlannedObject, toStages } from './plan.ts';
+
+const OF_RELOADER = /^(?:\w+\.)?reloader\.stakater\.com\//;
+
+/** Whether a change of its settings replaces the pods of an object. */
+export function followsSettings(workload: KubeObject): boolean {
+  if (settingsOf(workload).length === 0) return false;
+  const { restart, updatePolicy } = readAnnotations(workload);
+  if (updatePolicy === 'Once') return false;
+  if (restart !== undefined) return restart === 'always';
+  const annotations = [
+    workload.metadata.annotations,
+    valueAt(workload, '/spec/template/metadata/annotations'),
+  ];
+  const hasReloader = annotations.some((map) =>
+    Object.keys(map ?? {}).some((name) => OF_RELOADER.test(name)),
+  );
+  return workload.kind !== 'StatefulSet' && !hasReloader;
+}
+
+/** The ConfigMaps and Secrets that a version writes, for comparisons with the renders of earlier versions. */
+export class SettingChanges {
+  readonly #written: Map<string, KubeObject>;
+  readonly #kept = new Map<string, readonly string[]>();
+  readonly #earlier = new Map<readonly KubeObject[], Earlier>();
+
+  /** Going back runs no hook of an upgrade, and leaves the keys that a chart has generated. */
+  constructor(plan: Plan, { isGoingBack }: { isGoingBack: boolean }) {
+    const planned = objectsOfPlan(plan).filter(({ object }) => isConfig(object));
+    const hooks = plan.hooks.filter(({ phase }) => phase === (isGoingBack ? 'preRollback' : 'preSync'));
+    const written = [...hooks, ...planned.filter(({ updatePolicy }) => updatePolicy !== 'Once')];
+    this.#written = configsOf(written.map(({ object }) => object));
+    for (const { key, object, generated = [] } of planned)
+      this.#kept.set(keyString(key), generated.find(({ secret }) => secret === object)?.keys ?? []);
+  }
+
+  /** The objects that the workload reads, and that the version writes. */
+  readBy(workload: KubeObject): ObjectKey[] {
+    return distinct(settingsOf(workload).map(({ object }) => object)).filter((key) =>
+      this.#written.has(keyString(key)),
+    );
+  }
+
+  /**
+   * Those in which a key changes that the workload reads.
+   * @param renders for each object, the first one that has it counts
+   */
+  causesFor(workload: KubeObject, renders: readonly (readonly KubeObject[])[]): ObjectKey[] {
+    const changed = settingsOf(workload).filter(({ object, key }) => {
+      const [keys] = renders.flatMap((render) => this.#changedKeys(render, keyString(object)) ?? []);
+      return keys !== undefined && (key === undefined ? keys.size > 0 : keys.has(key));
+    });
+    return distinct(changed.map(({ object }) => object));
+  }
+
+  #changedKeys(render: readonly KubeObject[], id: string): Set<string> | undefined {
+    const { configs, changed } = this.#earlier.getOrInsertComputed(render, () => ({
+      // A hook of a chart may have the name of an ordinary object, which replaces it.
+      configs: configsOf([
+        ...render.filter((one) => chartPhasesOf(one) !== undefined),
+        ...render.filter((one) => chartPhasesOf(one) === undefined),
+      ]),
+      changed: new Map(),
+    }));
+    const [before, after] = [configs.get(id), this.#written.get(id)];
+    if (before === undefined || after === undefined) return undefined;
+    return changed.getOrInsertComputed(id, () => {
+      const [was, is] = [valuesIn(before), valuesIn(after)];
+      const kept = new Set(this.#kept.get(id));
+      return new Set(
+        [...was.keys(), ...is.keys()].filter((key) => was.get(key) !== is.get(key) && !kept.has(key)),
+      );
+    });
+  }
+}
+
+interface Earlier {
+  configs: Map<string, KubeObject>;
+  changed: Map<string, Set<string>>;
+}
+
+function configsOf(objects: readonly KubeObject[]): Map<string, KubeObject> {
+  return new Map(objects.filter(isConfig).map((object) => [keyString(keyOf(object)), object]));
+}
+
+function valuesIn(config: KubeObject): Map<string, unknown> {
+  const { data, binaryData } = readable(config);
+  return new Map([data, binaryData].flatMap((map) => Object.entries(isMap(map) ? map : {})));
+}
+
+function distinct(keys: readonly ObjectKey[]): ObjectKey[] {
+  return [...new Map(keys.map((key) => [keyString(key), key])).values()];
+}
+
+/** The cause, as a clause for messages about the workload. */
+export function restartText(causes: readonly ObjectKey[]): string {
+  return `its pods restart for a change of ${settingNames(causes)}`;
+}
+
+export function settingNames(keys: readonly ObjectKey[]): string {
+  return keys.map(({ kind, name }) => `${kind} ${name}`).join(', ');
+}
+
+/** Stands for a version in a pod template. It is made of nothing but what the Release shows anyway, and of no value. */
+export function restartMarkFor({ metadata }: Pick<Release, 'metadata'>, renderRef: string): string {
+  return hash('sha256', `${metadata.uid ?? ''} ${renderRef}`).slice(0, 16);
+}
+
+const MARK = `/spec/template/metadata/annotations/${escapedKey(RESTARTED_FOR)}`;
+
+export function restartMarkOf(workload: KubeObject): string | undefined {
+  return textAt(workload, MARK);
+}
+
+/** The manifest with the mark of a restart that is due, or else with that of the live object: removing it would replace the pods. */
+export function withRestartMark(
+  manifest: KubeObject,
+  live: KubeObject,
+  restart: PlannedObject['restart'],
+): KubeObject {
+  const mark = restart?.mark ?? restartMarkOf(live);
+  if (mark === undefined || settingsOf(manifest).length === 0) return manifest;
+  const spec = manifest['spec'] as { template: Partial<KubeObject> };
+  const { metadata } = spec.template;
+  const annotations = { ...metadata?.annotations, [RESTARTED_FOR]: mark };
+  return {
+    ...manifest,
+    spec: { ...spec, template: { ...spec.template, metadata: { ...metadata, annotations } } },
+  };
+}
+
+/** The plan in which changed settings are applied before the pods that restart for them, even if their own wave is a later one. */
+export function withSettingsFirst(plan: Plan): Plan {
+  const all = objectsOfPlan(plan);
+  if (all.every(({ restart }) => restart === undefined)) return plan;
+  const due = new Map(all.map((planned) => [keyString(planned.key), planned]));
+  const waves = plan.waves.map((wave) => {
+    const objects = new Map(objectsOfWave(wave).map((planned) => [keyString(planned.key), planned]));
+    for (const { restart, strategy, timeoutMs } of objectsOfWave(wave))
+      for (const id of restart?.causes.map(keyString) ?? []) {
+        const setting = due.get(id);
+        if (setting === undefined) continue;
+        // One of a later wave must not change the gate of this one.
+        objects.set(id, {
+          ...(objects.get(id) ?? { ...setting, strategy, timeoutMs }),
+          stage: 'Prerequisites',
+        });
+      }
+    for (const id of objects.keys()) due.delete(id);
+    return { ...wave, stages: toStages([...objects.values()]) };
+  });
+  return { ...plan, waves };
+}
