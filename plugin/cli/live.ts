@@ -1,7 +1,7 @@
 import type { Interrupt, Io } from './io.ts';
 
 /** Why the signal of an interruptible run was aborted. */
-export class Interrupted extends Error {
+class Interrupted extends Error {
   override name = 'Interrupted';
   readonly exitCode: number;
 

@@ -4,7 +4,7 @@ import { Repository } from '../../sources/repository.ts';
 import { serveRepository } from '../../sources/servedRepository.ts';
 import { deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
 import { useReleases } from '../controller/fixture.ts';
-import { hookYaml } from '../controller/hookObjects.ts';
+import { type HookFate, hookYaml } from '../controller/hookObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { ends, folderWith, objectsIn } from './fixture.ts';
 
@@ -30,7 +30,7 @@ const service = (port: number) => ({
 
 function files(
   number: number,
-  { port = 80, fate = {}, hook = {} }: { port?: number; fate?: Fate; hook?: Fate } = {},
+  { port = 80, fate = {}, hook = {} }: { port?: number; fate?: Fate; hook?: HookFate } = {},
 ) {
   const web = deploymentIn({ wave: 0 }, 'web', { hasProbe: true, ...fate }, number);
   return {
@@ -103,7 +103,9 @@ test('A command whose Release cannot be created leaves no upload', async () => {
     ],
   };
   await cluster.api.must('POST', path, { metadata: { name: namespace }, webhooks: [webhook] });
-  onTestFinished(async () => void (await cluster.api.must('DELETE', `${path}/${namespace}`)));
+  onTestFinished(async () => {
+    await cluster.api.must('DELETE', `${path}/${namespace}`);
+  });
   const tried = () =>
     cluster.api.request('POST', `/api/v1/namespaces/${namespace}/services?dryRun=All`, service(80));
   await expect.poll(async () => (await tried()).status).toBe(500);

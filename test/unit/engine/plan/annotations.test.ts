@@ -15,6 +15,7 @@ const read = (annotations: Record<string, string>) => {
 };
 
 const DEFAULTS: ObjectAnnotations = {
+  restart: undefined,
   wave: 0,
   strategy: undefined,
   timeoutMs: 30_000,
