@@ -9,7 +9,7 @@ import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
 
 /** Decides as the controller does, from the renders in the Secrets of the Release. */
 export async function previewRestarts(
-  { home, release, render, inventory, isGoingBack }: PreviewScope,
+  { home, release, render, inventory }: PreviewScope,
   plan: Plan,
   readLive: (workload: PlannedObject) => Promise<KubeObject | undefined>,
 ): Promise<Restarts> {
@@ -20,7 +20,7 @@ export async function previewRestarts(
     return JSON.parse(text) as KubeObject[];
   };
   return await findRestarts(plan, {
-    ...{ release, inventory, isGoingBack },
+    ...{ release, inventory },
     renderRef: render.renderRef,
     markOf: async (workload) => {
       const live = await readLive(workload).catch(unless(isForbidden));

@@ -5,14 +5,14 @@ import type { KubeObject, ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { followsSettings, restartMarkFor, SettingChanges } from '../../engine/plan/restarts.ts';
-import { rendersToKeep, versionZeroOf } from '../../engine/rollout/renders.ts';
+import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
 import type { Inventory } from '../stored/inventory.ts';
+import { versionsOf } from '../../engine/rollout/versions.ts';
 
 export interface RestartScope {
   release: Release;
   renderRef: string;
-  isGoingBack: boolean;
   inventory: Inventory | undefined;
   /** The mark of the live workload. */
   markOf: (workload: PlannedObject) => Promise<string | undefined> | string | undefined;
@@ -38,8 +38,11 @@ export async function findRestarts(plan: Plan, scope: RestartScope): Promise<Res
   const byMark = new Map(
     [...rendersToKeep(release, status)].map((ref) => [restartMarkFor(release, ref), ref]),
   );
+  const order: (string | undefined)[] = versionsOf(release).flatMap((version) =>
+    version.outcome === 'InProgress' ? [] : version.renderRef,
+  );
   const mark = restartMarkFor(release, renderRef);
-  const changes = new SettingChanges(plan, scope);
+  const changes = new SettingChanges(plan);
   const loaded = new Map<string, ReturnType<RestartScope['load']>>();
   const due = new Map<PlannedObject, PlannedObject>();
   const unknown: Restarts['unknown'] = [];
@@ -50,11 +53,13 @@ export async function findRestarts(plan: Plan, scope: RestartScope): Promise<Res
     if (settings.length === 0) return;
     const liveMark = await scope.markOf(planned);
     if (liveMark === mark) return;
-    // The mark is exact. The inventory is written later, and names the last version that has reached the workload.
     const reached = inventory?.get(key)?.health?.renderRef ?? status.lastSuccessful?.renderRef;
-    const earlier = [byMark.get(liveMark ?? ''), reached]
+    // The inventory is written after the apply, so after an interruption only the mark names the last version.
+    const marked = byMark.get(liveMark ?? '');
+    const isOlder = order.includes(reached) && order.indexOf(marked) > order.indexOf(reached);
+    const earlier = [isOlder ? undefined : marked, reached]
       .filter((ref) => ref !== undefined)
-      .filter((ref) => ref !== renderRef && ref !== versionZeroOf(status));
+      .filter((ref) => ref !== renderRef);
     const read = await Promise.all(earlier.map((ref) => loaded.getOrInsertComputed(ref, scope.load)));
     const renders = read.filter((render) => render !== undefined);
     if (renders.length === 0 && earlier.length > 0) unknown.push({ workload: key, settings });

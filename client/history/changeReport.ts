@@ -15,7 +15,6 @@ import {
 import type { StoredRender } from '../../api/storedRender.ts';
 import { planOf } from '../../engine/plan/plan.ts';
 import { followsSettings, SettingChanges } from '../../engine/plan/restarts.ts';
-import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
 import type { Secrecy } from '../compare/secrecy.ts';
 
 export interface ChangedObject {
@@ -88,7 +87,11 @@ function comparer(
       const is = await read(store, after);
       const was = before === undefined ? [] : [await read(store, before)];
       const [old, now, secrecy] = [was.flatMap(objectsOf), objectsOf(is), secrecyFor(...was, is)];
-      const restarts = restartsBetween(before?.revision === BEFORE_TAKEOVER ? [] : old, now, secrecy);
+      const restarts = restartsBetween(
+        before?.number === 0 && before.outcome === 'Applied' ? [] : old,
+        now,
+        secrecy,
+      );
       const objects = diffOfRenders(old, now, secrecy).flatMap(
         ({ key, action, ...pair }): ChangedObject[] => {
           const restartsFor = action === 'added' ? undefined : restarts.get(keyString(key));
@@ -113,7 +116,7 @@ function restartsBetween(
   after: KubeObject[],
   secrecy: Secrecy,
 ): Map<string, ObjectKey[]> {
-  const changes = new SettingChanges(planOf(after), { isGoingBack: false });
+  const changes = new SettingChanges(planOf(after));
   return new Map(
     after.filter(followsSettings).flatMap((workload) => {
       const causes = changes.causesFor(workload, [before]).map((key) => secrecy.sayKey(key));

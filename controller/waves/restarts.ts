@@ -11,14 +11,13 @@ import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 /** The plan with the restarts that its settings need. An outage of the render store must not block a version, so it only warns then. */
 export async function withRestarts(
   { services, release, stored, redaction }: ReleaseRun,
-  { plan, rendered, inventory, purpose }: CurrentRender,
+  { plan, rendered, inventory }: CurrentRender,
 ): Promise<Plan> {
   const observed = services.observer.of(release);
   const orUnknown = unless((error) => error instanceof RenderUnreadable || error instanceof RegistryError);
   const found = await findRestarts(plan, {
     release: { ...release, status: stored.release.status ?? {} },
     renderRef: rendered.renderRef,
-    isGoingBack: purpose !== 'Sync',
     inventory,
     markOf: ({ key }) => observed.get(key)?.restartMark,
     load: async (ref) =>

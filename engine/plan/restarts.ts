@@ -34,12 +34,15 @@ export class SettingChanges {
   readonly #kept = new Map<string, readonly string[]>();
   readonly #earlier = new Map<readonly KubeObject[], Earlier>();
 
-  /** Going back runs no hook of an upgrade, and leaves the keys that a chart has generated. */
-  constructor(plan: Plan, { isGoingBack }: { isGoingBack: boolean }) {
+  /**
+   * What a hook of a chart writes does not count: a rollback leaves it, so it would replace good pods with pods that read the bad value.
+   * Nor do the generated keys that going back leaves.
+   */
+  constructor(plan: Plan) {
     const planned = objectsOfPlan(plan).filter(({ object }) => isConfig(object));
-    const hooks = plan.hooks.filter(({ phase }) => phase === (isGoingBack ? 'preRollback' : 'preSync'));
-    const written = [...hooks, ...planned.filter(({ updatePolicy }) => updatePolicy !== 'Once')];
-    this.#written = configsOf(written.map(({ object }) => object));
+    this.#written = configsOf(
+      planned.flatMap(({ object, updatePolicy }) => (updatePolicy === 'Once' ? [] : object)),
+    );
     for (const { key, object, generated = [] } of planned)
       this.#kept.set(keyString(key), generated.find(({ secret }) => secret === object)?.keys ?? []);
   }
@@ -65,11 +68,7 @@ export class SettingChanges {
 
   #changedKeys(render: readonly KubeObject[], id: string): Set<string> | undefined {
     const { configs, changed } = this.#earlier.getOrInsertComputed(render, () => ({
-      // A hook of a chart may have the name of an ordinary object, which replaces it.
-      configs: configsOf([
-        ...render.filter((one) => chartPhasesOf(one) !== undefined),
-        ...render.filter((one) => chartPhasesOf(one) === undefined),
-      ]),
+      configs: configsOf(render.filter((one) => chartPhasesOf(one) === undefined)),
       changed: new Map(),
     }));
     const [before, after] = [configs.get(id), this.#written.get(id)];

@@ -41,6 +41,14 @@ export function waitingRequest({ metadata, status }: Release): SyncRequest | { i
   return isHandled ? undefined : request;
 }
 
+/** Whether a Release in manual mode is applying a request that has named its revision. */
+export function isNamedUnderWay({ metadata, spec, status }: Release): boolean {
+  const active = status?.attempt?.request;
+  if (active === undefined || spec.syncPolicy?.mode !== 'Manual') return false;
+  const request = parseSyncRequest(metadata.annotations?.[SYNC] ?? '');
+  return !('invalid' in request) && request.id === active.id && request.revision !== undefined;
+}
+
 /** The status with a request taken: it counts as handled from then on, and replaces the active one. */
 export function withRequestTaken(release: Release, request: SyncRequest, now: string): ReleaseStatus {
   const { status = {} } = release;

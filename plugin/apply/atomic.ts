@@ -5,7 +5,7 @@ import { entryKey } from '../../apply/stored/inventory.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { lastPassed } from '../../engine/health/passed.ts';
-import { pinnedNumber, versionZeroOf } from '../../engine/rollout/renders.ts';
+import { versionZeroOf } from '../../engine/rollout/renders.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import type { Invocation } from '../cli/command.ts';
 import { isTakenBack } from './causes.ts';
@@ -126,7 +126,9 @@ async function takeBack(
   // A plain pin would wait for a migration that has outlasted its timeout, and may never end.
   const force = live.status?.hooks?.some(({ runsOn }) => runsOn) === true;
   const pin = { renderRef: step.pin, reason: ATOMIC_REASON, asRollback: true, ...(force && { force }) };
-  const to = String(pinnedNumber({ ...live, spec: { ...live.spec, pin } }) ?? step.pin);
+  const to = String(
+    live.status?.history?.find(({ renderRef }) => renderRef === step.pin)?.number ?? step.pin,
+  );
   const release = await writePin(driver, live, { pin, to });
   io.stdout.write(
     `Release ${name} in ${namespace} goes back to ${versionName(release, step.pin)}. It is pinned until the next apply.\n`,

@@ -5,7 +5,7 @@ import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
 import { dataText } from '../../client/lines/data.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { remedyFactsOf, remedyFor } from '../../engine/summary/remedies.ts';
+import { remedyFactsOf, remedyFor, syncCommand } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import type { Asked } from '../../client/act/sync.ts';
@@ -105,12 +105,14 @@ function failed(release: Release, result: string): CliProblem {
 }
 
 function remediesOf(release: Release, why: string): string[] {
-  const { name, namespace = '' } = release.metadata;
-  const sync = `kubectl convoy release sync ${name} -n ${namespace}`;
+  const facts = remedyFactsOf(release);
   // The ending of a sync may differ from the condition Ready: a rollout can fail while its objects still progress.
   const ending = readEnding(why);
-  if (ending === 'Superseded') return [`to wait for the new version: ${sync} --wait`];
-  return remedyFor(ending ?? readinessOf(release).reason, { ...remedyFactsOf(release), hooks: [] });
+  if (ending === 'Superseded')
+    return [
+      `to ${facts.revision === undefined ? 'wait for' : 'apply'} the new version: ${syncCommand(facts)} --wait`,
+    ];
+  return remedyFor(ending ?? readinessOf(release).reason, { ...facts, hooks: [] });
 }
 
 function timeoutProblem(release: Release, limitMs: number): CliProblem {

@@ -6,6 +6,10 @@ import { type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipe
 import type { ReleaseRun } from '../../run/run.ts';
 import { intervalMs } from '../outcome/result.ts';
 import { fetchKeys } from '../../../source/sops/keys.ts';
+import { isNamedUnderWay } from '../../../engine/status/syncRequests.ts';
+
+/** A new commit would end the request for an approved one halfway, so the source is not polled for this long while that is applied. */
+const APPROVED_MS = 60 * 60_000;
 
 /** What a Release is rendered from. */
 export interface ReadSource {
@@ -31,10 +35,11 @@ export async function readSource(
   const key = storeKey(release);
   await sources.follow(key, release, signal);
   const { namespace = '' } = release.metadata;
+  const maxAgeMs = Math.max(intervalMs(release), isNamedUnderWay(release) ? APPROVED_MS : 0);
   const reader = {
     release: key,
     namespace,
-    maxAgeMs: intervalMs(release),
+    maxAgeMs,
     request: fetches ? request?.id : undefined,
   };
   const parts = new Set<string>();

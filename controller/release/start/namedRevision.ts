@@ -20,14 +20,20 @@ export async function readRevision(
   if (run.release.spec.pin !== undefined)
     return { why: 'the Release is pinned, and does not read its source' };
   const read = (fetches: boolean): Promise<ReadSource> => readSource(run, request, { fetches });
-  const isAsked = ({ content }: ReadSource): boolean => namesRevision(asked, content.revision);
+  const { git } = run.release.spec.source;
+  const followsBranch = git !== undefined && (git.tag ?? git.semver ?? git.commit) === undefined;
+  // The name of a branch would approve whatever it has.
+  const isBranch = (revision: string): boolean =>
+    followsBranch && asked.split(',').some((word) => revision.startsWith(`${word}@`));
+  const isAsked = ({ content: { revision } }: ReadSource): boolean =>
+    namesRevision(asked, revision) && !isBranch(revision);
   try {
     const last = request.fetch === true ? undefined : await read(false);
     const source = last !== undefined && isAsked(last) ? last : await read(true);
     if (isAsked(source)) return source;
     const { revision, commitNotes = [] } = source.content;
     const commit = commitText(commitFactsOf({ commitNotes }, revision));
-    const why = `the source is at ${revision}${commit === undefined ? '' : `, ${withoutControls(commit)}`}`;
+    const why = `${isBranch(revision) ? 'a branch is no revision, and ' : ''}the source is at ${revision}${commit === undefined ? '' : `, ${withoutControls(commit)}`}`;
     return { why, sourceAt: revision };
   } catch (error) {
     run.signal.throwIfAborted();

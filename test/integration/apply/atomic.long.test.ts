@@ -4,7 +4,7 @@ import { Repository } from '../../sources/repository.ts';
 import { serveRepository } from '../../sources/servedRepository.ts';
 import { deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
 import { useReleases } from '../controller/fixture.ts';
-import { type HookFate, hookYaml } from '../controller/hookObjects.ts';
+import { type HookFate, hookStates, hookYaml } from '../controller/hookObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { ends, folderWith, objectsIn } from './fixture.ts';
 
@@ -68,6 +68,14 @@ test('A cancelled job goes back without the migration of the earlier version', a
   expect(await ends(130, running.ended)).toContain('It runs version');
   await releases.ready('Pinned');
   expect(await jobOf(1)).toBeUndefined();
+});
+
+test('The command that ends the pin with the pinned input waits for its hooks', async () => {
+  const first = await version(1, { hook: { delay: '2s' } });
+  await apply(0, ...first);
+  await apply(1, ...(await version(2, { hook: { fail: 'exit' } })), '--atomic');
+  await apply(0, ...first, '--atomic');
+  expect(hookStates(await releases.get())).toEqual(['preSync migrate-1 Succeeded']);
 });
 
 test('After a rollback, no commit is applied until the next command', async () => {

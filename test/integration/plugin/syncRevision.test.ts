@@ -10,6 +10,7 @@ import { memoryIo } from '../../unit/plugin/cli/io.ts';
 import { ends } from '../apply/fixture.ts';
 import { useReleases } from '../controller/fixture.ts';
 import { useConvoy } from './plugin.ts';
+import { hookYaml } from '../controller/hookObjects.ts';
 
 const releases = useReleases(['--allow-loopback-sources']);
 const convoy = useConvoy(releases.cluster);
@@ -39,7 +40,7 @@ async function waiting() {
   const { git } = await serveRepository(releases, repository);
   await releases.create({ source: { git }, interval: '1h', syncPolicy: { mode: 'Manual' } });
   expect(readyMessage(await releases.ready('WaitingForSync'))).toContain(`--revision ${first.slice(0, 12)}`);
-  return { commit, first };
+  return { commit, first, repository };
 }
 
 test('--revision applies the version that waits or the one that the source is at, and no other', async () => {
@@ -55,6 +56,7 @@ test('--revision applies the version that waits or the one that the source is at
   await releases.ready('WaitingForSync');
   expect(await releases.dataOf('web')).toEqual({ v: '1' });
 
+  expect(await sync(1, '--revision', 'main')).toContain('a branch is no revision');
   await sync(0, '--revision', await commit(4), '--wait');
   expect(await releases.dataOf('web')).toEqual({ v: '4' });
   for (const verb of ['history', 'changes']) {
@@ -90,5 +92,29 @@ test(
     await releases.ready('WaitingForSync');
     await commit(3);
     expect(await answering('y\n')).toEqual([0, true, { v: '3' }]);
+  },
+);
+
+test(
+  'A poll does not end an approved revision between its migration and its objects',
+  LONG_ONLY,
+  async () => {
+    const { commit, repository } = await waiting();
+    await repository.commit({ 'hook.yaml': hookYaml('migrate', 'preSync', { delay: '35s' }) });
+    await releases.patch({ spec: { interval: '30s' } });
+    const running = convoy.start([
+      'release',
+      'sync',
+      'app',
+      '-n',
+      releases.namespace,
+      '--wait',
+      '--revision',
+      await commit(2),
+    ]);
+    await running.says('WaitingForHook');
+    await commit(3);
+    await ends(0, running.ended);
+    expect(await releases.dataOf('web')).toEqual({ v: '2' });
   },
 );

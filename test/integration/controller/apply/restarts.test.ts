@@ -145,3 +145,24 @@ test(
     await command(0, 'release', 'diff', 'app');
   },
 );
+
+test(
+  'The version after a return to version 0 restarts pods, and a mark that is out of date does not',
+  LONG_ONLY,
+  async () => {
+    const web = (annotations = {}) => app('web', MODE, { annotations });
+    await kubectl('apply', '-f', await folderWith({ 'all.yaml': sourceOf(settings('a'), web()) }));
+    await kubectl('rollout', 'status', 'deployment/web');
+    await releases.create({ source: { inline: sourceOf(settings('a'), web()) } });
+    await releases.ready('Applied');
+    await releases.patch({ spec: { pin: { history: 0 } } });
+    await releases.ready('Pinned');
+    await releases.patch({ spec: { pin: null, source: { inline: sourceOf(settings('b'), web()) } } });
+    await releases.ready('Applied');
+    expect(await revisions('web')).toEqual([2]);
+
+    await apply(settings('c'), web({ [`${PREFIX}restart`]: 'never' }));
+    await apply(settings('c'), web());
+    expect(await revisions('web')).toEqual([2]);
+  },
+);

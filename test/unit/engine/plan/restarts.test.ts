@@ -31,8 +31,8 @@ const ITEMS = [
 ];
 const RENAMED = { volume: { configMap: { name: 'settings', items: ITEMS } } };
 
-function restarts(reader: KubeObject, before: KubeObject[], after: KubeObject[], isGoingBack = false) {
-  const changes = new SettingChanges(planOf([reader, ...after]), { isGoingBack });
+function restarts(reader: KubeObject, before: KubeObject[], after: KubeObject[]) {
+  const changes = new SettingChanges(planOf([reader, ...after]));
   return followsSettings(reader) && changes.causesFor(reader, [before]).length > 0;
 }
 
@@ -91,14 +91,10 @@ test.each([
     config({ data: { a: '1' } }, { [UPDATE_POLICY]: 'Once' }),
     false,
   ],
-  ['a hook of a chart writes it', config({}, HOOK), config({ data: { a: '1' } }, HOOK), true],
+  ['a hook of a chart writes it', config({}, HOOK), config({ data: { a: '1' } }, HOOK), false],
   ['the earlier version lacks it', secret({}), config({ data: { a: '1' } }), false],
 ])('A workload reads a whole ConfigMap, and %s', (_, before, after, isRestarted) => {
   expect(restarts(workload(ALL), [before], [after])).toBe(isRestarted);
-});
-
-test('Going back does not write what a hook of an upgrade has written', () => {
-  expect(restarts(workload(ALL), [config({}, HOOK)], [config({ data: { a: '1' } }, HOOK)], true)).toBe(false);
 });
 
 test('A Secret is compared by its values, however they are written', () => {
