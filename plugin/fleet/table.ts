@@ -8,7 +8,12 @@ import { ageOf, type Tone } from '../../client/text/text.ts';
 export const fleetTable = listTable(columns);
 
 const READY_TONES = { True: 'good', False: 'bad', Unknown: 'warn' } as const;
-const TONES: Partial<Record<string, Tone>> = { Completed: 'good', Paused: 'bad', Aborted: 'warn' };
+const TONES: Partial<Record<string, Tone>> = {
+  Completed: 'good',
+  Paused: 'bad',
+  MembersDown: 'bad',
+  Aborted: 'warn',
+};
 
 export function stateCell(text = '-'): Cell {
   return { text, tone: TONES[text] ?? 'plain' };

@@ -136,7 +136,7 @@ function statusOf(
   const ready = suspend
     ? ({ status: 'False', reason: 'Suspended', message: 'Nothing is applied until it is resumed.' } as const)
     : ({ status: 'True', reason: 'Applied', message: 'Its object is healthy.' } as const);
-  const id = annotations[SYNC] === undefined ? undefined : annotations[FLEET_ATTEMPT];
+  const id = annotations[SYNC] === undefined ? undefined : annotations[FLEET_ATTEMPT]?.split('@')[0];
   return {
     observedGeneration: generation,
     conditions: [

@@ -54,7 +54,7 @@ export class CacheOperator {
 
   #see({ metadata: { name, annotations }, spec }: ApiObject): void {
     const { image } = spec as { image: string };
-    const attempt = `${image} ${(annotations as Record<string, string> | undefined)?.[FLEET_ATTEMPT] ?? '-'}`;
+    const attempt = `${image} ${(annotations as Record<string, string> | undefined)?.[FLEET_ATTEMPT]?.split('@')[0] ?? '-'}`;
     const tries = this.tries.get(name) ?? [];
     if (tries.at(-1) === attempt) return;
     this.tries.set(name, [...tries, attempt]);

@@ -144,23 +144,6 @@ test('a Fleet with own accounts without members gets a warning', async () => {
   expect(fleet.stderr).toContain('spec.ownAccounts: no member has the account acme');
 });
 
-test('a Fleet gets a warning if an approval leaves a wave empty', async () => {
-  const labels = { app: 'guarded' };
-  const selector = { matchLabels: labels };
-  await apply('Release', 'guarded', {
-    metadata: { labels },
-    spec: { source: { inline: configMapYaml('guarded') }, suspend: true },
-  });
-  const spec = {
-    members: { ...MEMBERS, selector },
-    waves: [{ percent: 5 }, { selector, approval: 'Required' }],
-  };
-  const fleet = { apiVersion: API_VERSION, kind: 'Fleet', metadata: { name: 'dry' }, spec };
-  await expect
-    .poll(async () => (await admission.apply(fleet, ['--dry-run=server'])).stderr)
-    .toContain('Warning: spec.waves: wave 1 is empty');
-});
-
 /** Creates a Fleet with the status that a controller would write. */
 async function createFleet(name: string, spec: object, reason = 'Recorded', more = {}): Promise<Fleet> {
   await admission.api.must('POST', path('fleets'), {
@@ -262,6 +245,17 @@ test('a custom resource starts with the version of its Fleet, and keeps it when 
     );
   }
   expect(await specOf('PATCH', `${instances}/a`, held), 'it is taken back by hand').toEqual(held.spec);
+  for (const flags of [['--server-side', '--force-conflicts'], []]) {
+    await admission.apply({ ...instance, spec: { version: '0.9.0' } }, flags);
+    expect(await specOf('GET', `${instances}/a`), 'a manifest lacks the hold').toEqual(held.spec);
+  }
+  const chosen = {
+    ...instance,
+    metadata: { ...instance.metadata, ...held.metadata },
+    spec: { version: '0.9.0' },
+  };
+  await admission.apply(chosen, ['--server-side', '--force-conflicts']);
+  expect(await specOf('GET', `${instances}/a`), 'a manifest has the hold').toEqual(chosen.spec);
 
   await admission.api.must('DELETE', path('fleets'));
   const configuration = '/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations/convoy';

@@ -90,12 +90,3 @@ test('`plan`, `signals`, `rollouts` and `audit` show what comes, what is checked
   expect((await run('rollouts', 'kura')).stdout).toMatch(/^kura-2 +1\.1\.0 +1\.0\.0 +Running/m);
   expect((await run('audit', 'kura')).stdout).toMatch(/ SetVersion +1\.1\.0 +Done +CHG-7/);
 });
-
-test('`plan` warns of a wave that an approval leaves empty, and its advice helps', async () => {
-  await fleet.edit({
-    waves: [{ percent: 5 }, { selector: { matchLabels: { app: 'kura' } }, approval: 'Required' }],
-  });
-  expect((await run('plan', 'kura')).stdout).toMatch(/Warning +spec.waves: wave 1 is empty/);
-  await fleet.edit({ waves: [{ percent: 5, approval: 'Required' }, {}] });
-  expect((await run('plan', 'kura')).stdout).not.toContain('Warning');
-});

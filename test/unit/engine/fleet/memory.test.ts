@@ -8,6 +8,9 @@ import { type Behaviour, HOUR, MINUTE, START, World } from './world.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { Estate, FIRST } from './truth/estate.ts';
 import { KINDS } from './truth/instance.ts';
+import { FLEET_ATTEMPT } from '../../../../api/annotations.ts';
+import { bringsItsVersion } from '../../../../engine/fleet/members/member.ts';
+import { markFor } from '../../../../engine/members/field.ts';
 
 const query = { server: 'main', query: 'q', join: { a: 'b' }, traffic: { query: 't', atLeast: 1 } };
 const gateWith = (limit: object) => ({ signals: [{ name: 'errors', prometheus: query, ...limit }] });
@@ -340,4 +343,25 @@ describe('fleet why', () => {
     world.run(2 * MINUTE);
     expect(why(world)).toMatch(/2 members are not ready\n.*own\/own-0[^]*Go back +.* kura 1.0.0 --expedite/);
   });
+});
+
+test('A new Fleet does not take back a commit that a former Fleet has written', () => {
+  const world = World.running('4e8d206', { others: 1 });
+  world.edit({ version: 'b1946ac' });
+  world.run(3 * HOUR);
+  world.createFleet({ ...world.fleet.spec, version: '4e8d206' });
+  world.run(HOUR);
+  expect([world.rollout.status?.pause?.signal, world.updated('4e8d206')]).toEqual(['Downgrade', []]);
+});
+
+test.for([
+  ['a restored member', {}, true],
+  ['a copy under another name', { name: 'globex' }, false],
+  ['a copy in another namespace', { namespace: 'globex' }, false],
+] as const)('Whether %s keeps its version', ([, other, keeps]) => {
+  const member = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'shop', namespace: 'acme' } };
+  const annotations = { [FLEET_ATTEMPT]: markFor(member, 'kura-2/1') };
+  expect(bringsItsVersion({ ...member, metadata: { ...member.metadata, ...other, annotations } })).toBe(
+    keeps,
+  );
 });

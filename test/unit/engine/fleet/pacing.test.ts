@@ -165,17 +165,47 @@ function promoted(): { staging: World; world: World; run: (ms: number) => void }
   return { staging, world, run };
 }
 
-test('`requires` does not count the time in which the other Fleet was down', () => {
+test('`requires` starts its time again when the other Fleet has been down', () => {
   const { staging, world, run } = promoted();
   world.edit({ version: '1.1.0' });
   run(10 * MINUTE);
   staging.behaviour = () => ({ healthy: false });
   run(30 * MINUTE);
   staging.behaviour = () => ({});
-  run(5 * MINUTE);
+  run(15 * MINUTE);
   expect(world.updated('1.1.0')).toEqual([]);
   run(15 * MINUTE);
   expect(world.state).toBe('Completed');
+});
+
+test.for<[string, (staging: World) => void, string]>([
+  ['recovers', (staging) => (staging.behaviour = () => ({})), 'Completed'],
+  ['moves on to a newer version', (staging) => staging.edit({ version: '1.2.0' }), 'Completed'],
+  ['goes back', (staging) => staging.edit({ version: '1.0.0' }), 'Paused'],
+])('No wave begins while the required Fleet is down with the version, which then %s', ([, next, state]) => {
+  const { staging, world, run } = promoted();
+  run(25 * MINUTE);
+  world.edit({ version: '1.1.0' });
+  world.run(MINUTE, () => world.updated('1.1.0').length > 0);
+  staging.behaviour = (_, version) => ({ healthy: version !== '1.1.0' });
+  run(30 * MINUTE);
+  expect([world.updated('1.1.0'), waiting(world)?.message]).toEqual([
+    ['own-0'],
+    expect.stringContaining('staging is down'),
+  ]);
+  next(staging);
+  run(15 * MINUTE);
+  expect(world.state).toBe(state);
+});
+
+test('A completed Fleet is not converged while its members are down', () => {
+  const world = fleetWith({});
+  const reasonAfter = (healthy: boolean) => {
+    world.behaviour = () => ({ healthy });
+    world.run(5 * MINUTE);
+    return world.fleet.status?.conditions?.find(({ type }) => type === 'Converged')?.reason;
+  };
+  expect([true, false, true].map(reasonAfter)).toEqual(['Completed', 'MembersDown', 'Completed']);
 });
 
 test.for([

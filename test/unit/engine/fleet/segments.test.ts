@@ -89,13 +89,30 @@ test('A broken account does not cross an approval', () => {
   expect([world.state, reachedBy(world, '1.2.0')]).toEqual(['Paused', ['a0001-0']]);
 });
 
-test.for([
-  ['its segment', [{ percent: 20 }, { percent: 30 }, APPROVAL], ['a0003-0', 'a0004-0', 'a0005-0']],
-  ['behind the approval, but only one', [{ percent: 20 }, APPROVAL], ['a0003-0']],
-] as const)('A canary that is left out is replaced from %s', ([, waves, reached]) => {
-  const world = fleetOf([...waves], { own: 0, breaks: ['a0001-0'] });
+test('A canary that is left out is replaced from its segment', () => {
+  const world = fleetOf([{ percent: 20 }, { percent: 30 }, APPROVAL], { own: 0, breaks: ['a0001-0'] });
   for (const name of reachedBy(world, '1.1.0')) member(world, name).isSuspended = true;
-  expect(reachedBy(world, '1.2.0')).toEqual(reached);
+  expect(reachedBy(world, '1.2.0')).toEqual(['a0003-0', 'a0004-0', 'a0005-0']);
+});
+
+test('A canary is replaced from behind the approval only after an approval, and by one account', () => {
+  const world = fleetOf([{ percent: 20 }, APPROVAL], { own: 0, breaks: ['a0001-0'] });
+  for (const name of reachedBy(world, '1.1.0')) member(world, name).isSuspended = true;
+  expect([reachedBy(world, '1.2.0'), waitsFor(world)]).toEqual([[], 'Approval']);
+  world.act('Approve');
+  world.run(3 * HOUR);
+  expect([world.updated('1.2.0'), waitsFor(world)]).toEqual([['a0003-0'], 'Approval']);
+});
+
+test('A small wave before an approval that selects all customers takes its share, after an approval of its own', () => {
+  const world = fleetOf([
+    { percent: 20 },
+    { selector: { matchExpressions: [{ key: 'none', operator: 'DoesNotExist' }] }, ...APPROVAL },
+  ]);
+  expect([reachedBy(world, '1.1.0'), waitsFor(world)]).toEqual([[], 'Approval']);
+  world.act('Approve');
+  world.run(3 * HOUR);
+  expect([world.updated('1.1.0'), waitsFor(world)]).toEqual([['own-0', 'a0001-0', 'a0002-0'], 'Approval']);
 });
 
 test('A rollout of format 6 completes, also if it has updated an account out of turn', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Fleet, FleetSpec } from '../../../../api/fleet/fleet.ts';
 import { idleSettings } from '../../../../engine/admission/idleSettings.ts';
-import { accountWarnings, emptiedWarnings, lateEdits } from '../../../../engine/fleet/warnings.ts';
+import { accountWarnings, lateEdits } from '../../../../engine/fleet/warnings.ts';
 
 const members = { apiVersion: 'apps/v1', kind: 'Deployment', selector: {}, container: 'main' };
 const BASE: FleetSpec = { version: '2', members, waves: [{ percent: 10 }, { approval: 'Required' }] };
@@ -55,20 +55,4 @@ test.for<[object, number]>([
     status: { conditions: [{ type: 'Converged', reason: 'Paused' }] },
   } as Fleet;
   expect(lateEdits({ ...before, spec: specOf(edit) }, before)).toHaveLength(warnings);
-});
-
-const prod = { selector: { matchLabels: { env: 'prod' } } };
-const GUARD = { ...prod, approval: 'Required' } as const;
-
-test.for<[NonNullable<FleetSpec['waves']>, number[], string[]]>([
-  [[{ percent: 5 }, { percent: 25 }, GUARD], [1, 0, 0, 6, 0], ['waves 1, 2 are empty']],
-  [[{ percent: 5 }, { percent: 25 }, GUARD], [1, 1, 0, 6, 0], ['wave 2 is empty']],
-  [[{ percent: 5 }, { percent: 25 }, GUARD], [0, 1, 0, 0, 0], []],
-  [[{ percent: 5 }, { percent: 25 }, GUARD], [], []],
-  [[{ percent: 5, selector: { matchLabels: { env: 'dev' } } }, GUARD], [0, 0, 6, 0], []],
-  [[GUARD, { percent: 25 }], [0, 6, 0, 0], []],
-])('The waves %j with the sizes %j get the warnings %j', ([waves, sizes, parts]) => {
-  expect(emptiedWarnings({ ...BASE, waves }, sizes)).toEqual(
-    parts.map((part) => expect.stringContaining(part) as string),
-  );
 });

@@ -61,7 +61,6 @@ async function answerTo(asked: ReviewedRequest, grants: readonly string[] | unde
       planOf: () => ['plan with merger'],
       named: () => undefined,
       recordedMembers: () => undefined,
-      recordedSizes: () => [],
     },
     ...{ access: accessWith(grants), now: () => NOW, controllerUsers: [] },
   });
