@@ -258,6 +258,8 @@ export interface ReleasePage extends Detail {
   revisionAt?: string;
   /** The subject and the author of its commit. */
   commit?: string;
+  /** In manual mode: the whole revision, which an advised sync request names. */
+  syncRevision?: string;
   signature?: string;
   /** The shared login of its source. */
   login?: string;

@@ -35,6 +35,7 @@ import { signatureOf, signatureText } from '../text/signature.ts';
 import type { ListedState } from '../../engine/summary/listedState.ts';
 import { commitLink } from './commitLink.ts';
 import { commitFactsOf, commitText } from '../../engine/source/revisions.ts';
+import { shownRevisionOf } from '../../engine/summary/remedies.ts';
 
 /** Objects of which the page names the health. */
 const NAMED = 20;
@@ -78,6 +79,7 @@ export async function releaseView(
     row: releaseRow(release, { listed, inventory, pods }, now),
     generation: String(release.metadata.generation),
     revision: shortRevision(source?.revision),
+    ...defined({ syncRevision: shownRevisionOf(release) }),
     ...commitIn(commitText(commitFactsOf(release.status, source?.revision))),
     ...(source?.fetchedAt === undefined ? {} : { revisionAt: source.fetchedAt }),
     ...(then === undefined ? {} : { then }),

@@ -103,7 +103,11 @@ const OF_RELEASES = REASONS.map((reason): Reason => ({
   reason,
   meaning: READY_MEANINGS[reason].meaning,
   check: 'kubectl convoy release why shop -n apps',
-  fix: remedyFor(reason, reason === 'ClusterUnavailable' ? { ...EXAMPLE, cluster: 'prod' } : EXAMPLE),
+  fix: remedyFor(reason, {
+    ...EXAMPLE,
+    ...(reason === 'ClusterUnavailable' && { cluster: 'prod' }),
+    ...(reason === 'WaitingForSync' && { revision: 'REVISION' }),
+  }),
   more: MORE[reason],
   otherwise: CONSEQUENCES[reason] + (ENDS_REQUEST.has(reason) ? IN_MANUAL_MODE : ''),
 }));

@@ -225,7 +225,12 @@ export function ReasonDialog({ page, close }: { page: ReleasePage; close: () => 
   return (
     <Dialog title={reason} close={close}>
       <p>It means: {READY_MEANINGS[reason].meaning}.</p>
-      {remedyFor(reason, { namespace, name, ...(cluster !== '' && { cluster }) }).map((line) =>
+      {remedyFor(reason, {
+        namespace,
+        name,
+        revision: page.syncRevision,
+        ...(cluster !== '' && { cluster }),
+      }).map((line) =>
         line.startsWith('kubectl ') ? <Command key={line} text={here(line)} /> : <p key={line}>{line}</p>,
       )}
       <p>If you do nothing: {CONSEQUENCES[reason].replaceAll('`', '')}</p>
