@@ -17,9 +17,12 @@ export function withNewTarget(status: ReleaseStatus, state: 'Empty' | 'Data'): R
   };
 }
 
+/** Server-side apply would turn an empty map that replaces a filled one into a null, which the API server rejects. */
+export const NOTHING_LACKS_YET: NonNullable<ReleaseStatus['afterRestore']> = { missing: [] };
+
 /** The status that asks whether the restore has brought back what the hooks of a chart had made. */
 export function asRestored(status: ReleaseStatus): ReleaseStatus {
-  return status.chart === undefined ? status : { ...status, afterRestore: {} };
+  return status.chart === undefined ? status : { ...status, afterRestore: NOTHING_LACKS_YET };
 }
 
 /** A Job that no version has changed has run on the data of each of them, and may be one that fills it. */

@@ -5,6 +5,7 @@ import type { Attempt, Release, ReleaseStatus } from '../../api/release.ts';
 import { parseSyncRequest, type SyncRequest } from '../../api/syncRequest.ts';
 import type { Stop } from './stop.ts';
 import { supersededBy } from '../../api/syncResult.ts';
+import { policyOf } from '../objects/policy.ts';
 
 export type SyncStatus = NonNullable<ReleaseStatus['sync']>;
 type Handled = NonNullable<SyncStatus['recent']>[number];
@@ -44,7 +45,7 @@ export function waitingRequest({ metadata, status }: Release): SyncRequest | { i
 /** Whether a Release in manual mode is applying a request that has named its revision. */
 export function isNamedUnderWay({ metadata, spec, status }: Release): boolean {
   const active = status?.attempt?.request;
-  if (active === undefined || spec.syncPolicy?.mode !== 'Manual') return false;
+  if (active === undefined || !policyOf({ spec }).isManual) return false;
   const request = parseSyncRequest(metadata.annotations?.[SYNC] ?? '');
   return !('invalid' in request) && request.id === active.id && request.revision !== undefined;
 }

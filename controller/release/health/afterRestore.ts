@@ -17,6 +17,7 @@ import { APPLIED } from '../../../engine/status/syncRequests.ts';
 import { isForbidden, unless } from '../../../kube/transport/errors.ts';
 import type { Rolling } from './rollout.ts';
 import type { Findings, Found } from '../outcome/found.ts';
+import { NOTHING_LACKS_YET } from '../../../engine/status/arrival.ts';
 
 /** Hooks are not watched, and a user or an operator may bring back what is lacking (ms). */
 const AGAIN_MS = 10_000;
@@ -78,5 +79,6 @@ export async function afterRestore(
   if (lacking.length === 0 && isApplied) return { afterRestore: undefined };
   // A request that is running the hooks still needs the list.
   if (isAhead) return {};
-  return { afterRestore: Object.fromEntries(lacking), requeueAt: services.now().getTime() + AGAIN_MS };
+  const found = lacking.length === 0 ? NOTHING_LACKS_YET : Object.fromEntries(lacking);
+  return { afterRestore: found, requeueAt: services.now().getTime() + AGAIN_MS };
 }

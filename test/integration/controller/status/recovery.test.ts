@@ -6,7 +6,7 @@ import type { ReleaseStatus } from '../../../../api/release.ts';
 import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
 import { lose } from '../../../helm/losses.ts';
-import { createChart, hookJob, setRound } from '../../../sources/chart.ts';
+import { createChart, hookJob, hookObject, setRound } from '../../../sources/chart.ts';
 import { JudgingWebhook } from '../../../support/admissionWebhook.ts';
 import { configMapYaml, readyMessage, releasesPath } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
@@ -245,3 +245,19 @@ test(
     await releases.event('Warning', 'RenderDropped', 'raise the ResourceQuota');
   },
 );
+
+test('A second restore is noticed while the first one still lacks the object of a hook', async () => {
+  await createChart(
+    releases,
+    `${configMapYaml('web')}\n---\n${hookObject('ConfigMap', 'rules', 'post-install,post-upgrade')}`,
+  );
+  await releases.ready('Applied');
+  await kubectl('delete configmap rules');
+  for (const interval of ['1h', '2h']) {
+    await kubectl(
+      'patch release app --subresource=status --type=merge -p {"status":{"arrival":{"state":"Checkpoint"}}}',
+    );
+    await releases.patch({ spec: { interval } });
+    expect(readyMessage(await releases.ready('HooksNeeded'))).toContain('ConfigMap rules');
+  }
+});
