@@ -29,6 +29,12 @@ const reference = {
   kind: oneOf('ConfigMap or Secret.', REFERENCED),
   name: objectName('Name of the object, in the namespace of the Release.'),
   optional: flag('If true, the object may be missing.'),
+  pinned: optional(
+    stringMap('The data of the ConfigMap, which is then not read. A ReleaseSet with a Fleet sets it.', {
+      maxProperties: 10_000,
+      maxLength: 1_048_576,
+    }),
+  ),
 };
 
 const assignments = (description: string) =>

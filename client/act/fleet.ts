@@ -11,6 +11,20 @@ const DEFAULT_TIMEOUT_MS = 60_000;
 
 export type FleetRequest = Omit<FleetActionSpec, 'fleet' | 'actor'>;
 
+export class ActionRefused extends CliProblem {
+  /** The revision with which the controller would carry it out, as `why` says. */
+  readonly offered: string | undefined;
+
+  constructor({ spec, metadata: { namespace = '' }, status = {} }: FleetAction) {
+    const [first = '', ...why] = (status.message ?? '').split('\n');
+    super(`Fleet ${spec.fleet} in ${namespace} is unchanged: ${first}`, {
+      why,
+      hints: [`to see its state: kubectl convoy fleet status ${spec.fleet} -n ${namespace}`],
+    });
+    this.offered = status.offered;
+  }
+}
+
 /**
  * Creates a FleetAction, and waits until the controller has carried it out.
  * @throws CliProblem if the controller refuses it or does not answer in time
@@ -23,7 +37,7 @@ export async function actOnFleet(
 ): Promise<FleetAction> {
   const fleet = await getNamed<Fleet>(session, RESOURCES.Fleet, name);
   const action = await resultOf(session, await create(session, fleet, request), limitMs);
-  if (action.status?.result === 'Refused') throw refused(action, action.status.message ?? '');
+  if (action.status?.result === 'Refused') throw new ActionRefused(action);
   return action;
 }
 
@@ -68,11 +82,4 @@ async function resultOf({ client }: Session, asked: FleetAction, limitMs: number
       },
     );
   }
-}
-
-function refused({ spec, metadata }: FleetAction, message: string): CliProblem {
-  const { namespace = '' } = metadata;
-  return new CliProblem(`Fleet ${spec.fleet} in ${namespace} is unchanged: ${message}`, {
-    hints: [`to see its state: kubectl convoy fleet status ${spec.fleet} -n ${namespace}`],
-  });
 }

@@ -4,7 +4,7 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { decideSet } from '../../engine/sets/decide.ts';
 import { isProtected } from '../../engine/sets/prune.ts';
-import { digestOf, written } from '../../engine/revisions/revision.ts';
+import { written } from '../../engine/revisions/revision.ts';
 import { ExpansionError } from '../../engine/sets/errors.ts';
 import { KubeClient } from '../../kube/client.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
@@ -16,6 +16,7 @@ import type { Session } from '../session/session.ts';
 import { wavesOfSet } from './waves.ts';
 import { accountFor } from '../../engine/sets/firstWave.ts';
 import { nameOf } from '../../engine/sets/situation.ts';
+import { isSameContent } from '../../engine/sets/record.ts';
 
 /** What a set would do now, with the names of the Releases. */
 export interface SetPlan {
@@ -52,7 +53,9 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
   const created = names.filter((name) => !releases.has(name));
   const changed = names
     .flatMap((name) => releases.get(name) ?? [])
-    .filter((live) => digestOf(live) !== digestOf(latest.releases.get(live.metadata.name)));
+    .filter((live) =>
+      [latest.releases, latest.unpinned].every((all) => !isSameContent(live, all?.get(nameOf(live)))),
+    );
   const isPruned = (orphan: Release): boolean =>
     set.spec.prune?.orphaned === true && !isProtected(orphan, latest);
   const pruned = orphans.filter(isPruned);

@@ -1,4 +1,4 @@
-import { APPROVE_PRUNE, SET_ELEMENT, SET_LABEL, SET_REVISION } from '../../api/annotations.ts';
+import { APPROVE_PRUNE, SET_ELEMENT, SET_LABEL, SET_ORIGIN, SET_REVISION } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
@@ -98,7 +98,19 @@ export async function approvePrune(session: Session, name: string, approval?: st
   return set;
 }
 
-/** What people know the version of a Release by: its revision without the digest. */
-export function originOf({ metadata }: Release): string {
-  return originIn(metadata.annotations?.[SET_REVISION] ?? '');
+/**
+ * What people know the content of a Release by, such as its commit. The name of its revision may be after another Release.
+ * @param of `running` differs from `wanted` after a rollback, with a pin, and before the content is applied
+ */
+export function originOf(
+  { metadata: { annotations = {} }, spec, status }: Release,
+  of: 'running' | 'wanted' = 'running',
+): string {
+  const { revision = '' } = (of === 'running' ? status?.lastSuccessful : undefined) ?? {};
+  const { source, content } = spec;
+  const applied = revision.match(/(?<=sha1:)\w+/g);
+  const commits = applied ?? [source, content?.helm?.valuesSource].flatMap((one) => one?.git?.commit ?? []);
+  const chart = source.chart && (/^[^@\s]+(?=@)/.exec(revision)?.[0] ?? source.chart.version);
+  const parts = [annotations[SET_ORIGIN], chart, ...commits.map((one) => one.slice(0, 7))];
+  return parts.filter(Boolean).join('+') || originIn(annotations[SET_REVISION] ?? '');
 }

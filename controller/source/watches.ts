@@ -173,7 +173,8 @@ function watchFailed(error: unknown): Halt {
 function placesOf({ metadata, spec }: Release): WatchedSource[] {
   const { namespace = '' } = metadata;
   const references = [...(spec.content?.variablesFrom ?? []), ...(spec.content?.helm?.valuesFrom ?? [])];
-  const all = [...references.map(({ kind, name }) => ({ type: RESOURCES[kind], name })), ...watchedFor(spec)];
+  const live = references.filter(({ kind, pinned }) => kind === 'Secret' || pinned === undefined);
+  const all = [...live.map(({ kind, name }) => ({ type: RESOURCES[kind], name })), ...watchedFor(spec)];
   return all.map(({ type, ...which }) => ({
     type,
     namespace,

@@ -78,8 +78,8 @@ function bypassing({ spec: { template } }: ReleaseSet): string[] {
     'source.secret': source?.secret,
     'source.flux': source?.flux,
     'source.http': source?.http?.digest === undefined ? source?.http : undefined,
-    'content.variablesFrom': content?.variablesFrom,
-    'content.helm.valuesFrom': content?.helm?.valuesFrom,
+    'content.variablesFrom': secretIn(content?.variablesFrom),
+    'content.helm.valuesFrom': secretIn(content?.helm?.valuesFrom),
     'content.remotes': content?.remotes,
   };
   return Object.entries(live).flatMap(([field, value]) =>
@@ -87,6 +87,11 @@ function bypassing({ spec: { template } }: ReleaseSet): string[] {
       ? []
       : `spec.template.spec.${field}: a change of what this names reaches all Releases at once, without the waves of spec.fleet`,
   );
+}
+
+/** An expression may stand for the list, or for an entry. */
+function secretIn(references: unknown): unknown {
+  return [references].flat().find((one) => one !== undefined && !(isMap(one) && one['kind'] === 'ConfigMap'));
 }
 
 /** Whether its Releases can differ in what `applicationOf` goes by. */

@@ -42,3 +42,19 @@ function loopOf(container: ContainerStatus, now: number): CrashLoop | undefined 
     ? { container, last, crashes }
     : undefined;
 }
+
+const UNPULLED: ReadonlySet<string | undefined> = new Set([
+  'ErrImagePull',
+  'ImagePullBackOff',
+  'ErrImageNeverPull',
+  'InvalidImageName',
+]);
+
+/** Whether a pod is not merely slow: it keeps crashing, or cannot pull an image. */
+export function cannotStart(pod: Pod, now: number): boolean {
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  const isUnpulled = [...initContainerStatuses, ...containerStatuses].some(({ state }) =>
+    UNPULLED.has(state?.waiting?.reason),
+  );
+  return (isUnpulled && pod.metadata.deletionTimestamp === undefined) || crashLoopOf(pod, now) !== undefined;
+}

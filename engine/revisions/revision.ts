@@ -6,6 +6,7 @@ import {
   SET_ELEMENT,
   SET_KEYS,
   SET_LABEL,
+  SET_ORIGIN,
   SET_REVISION,
   SET_UNVERIFIED,
 } from '../../api/annotations.ts';
@@ -37,7 +38,7 @@ export function withDigest(
   pinned: Release['spec'],
   contents: readonly string[],
 ): Release {
-  const own = omit(metadata.annotations ?? {}, SET_ELEMENT, SET_APPLICATION, SET_UNVERIFIED);
+  const own = omit(metadata.annotations ?? {}, SET_ELEMENT, SET_ORIGIN, SET_APPLICATION, SET_UNVERIFIED);
   const digest = hash('sha256', canonicalJson([metadata.labels, own, spec, contents])).slice(0, 32);
   return {
     ...type,

@@ -5,7 +5,7 @@ import { ExpansionError } from './errors.ts';
 /** A few seconds of CPU time. A step is that of an expression. */
 const MAX_STEPS = 10_000_000;
 /** The Releases, which one revision has to store, with the elements that they are made from. */
-const MAX_BYTES = 32 * 1024 * 1024;
+export const MAX_BYTES = 32 * 1024 * 1024;
 /** More levels would overflow the stack. */
 const MAX_DEPTH = 200;
 const ESCAPED = /[^\n -\ud7ff\ue000-\uffff]/g;

@@ -14,7 +14,15 @@ import { digestOf, type Revision, revisionNameOf } from '../revisions/revision.t
 import { applicationsIn } from './applications.ts';
 import { earlierContent } from './earlierContent.ts';
 import { isOwnAccount } from './firstWave.ts';
-import { type Change, digestsOf, isSameContent, type Ledger, namesIn, reopened } from './record.ts';
+import {
+  type Change,
+  digestsOf,
+  goingBack,
+  isSameContent,
+  type Ledger,
+  namesIn,
+  reopened,
+} from './record.ts';
 import { nameOf, type SetFacts } from './situation.ts';
 
 type Past = Pick<SetFacts, 'revisions' | 'fleet' | 'live'>;
@@ -49,8 +57,8 @@ export function goBack(
       good.set(nameOf(content), content);
     return { ...reopened(change), state: 'Stopped', why, goesBack };
   });
-  const goingBack = new Set(changes.filter(({ goesBack }) => goesBack === true).flatMap(namesIn));
-  const returning = ledger.returning?.filter((name) => !goingBack.has(name));
+  const leaving = goingBack({ changes });
+  const returning = ledger.returning?.filter((name) => !leaving.has(name));
   // What came before the chosen revision is not on record.
   const waysBack = ledger.waysBack?.filter(
     ([name]) => changedIn(facts, name, [ledger.good, good]).length === 0,

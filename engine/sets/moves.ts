@@ -12,6 +12,7 @@ import { isLeftOut, type Revisions } from './situation.ts';
 /** A set, as its Fleet sees it at a command. */
 export interface Commanded {
   fleet: Fleet;
+  spec: Fleet['spec'];
   live: ReadonlyMap<string, Release>;
   ledger: Ledger;
   revisions: Revisions;

@@ -5,10 +5,11 @@ import { digestOf, isEdited, type Revision, revisionNameOf, written } from '../r
 import { installedFirst } from './arrivals.ts';
 import { withLiveCommits } from './lostCommits.ts';
 import { isActive } from '../fleet/state/situation.ts';
-import { isHeld, isSameContent, type Ledger } from './record.ts';
+import { goingBack, isHeld, isSameContent, type Ledger } from './record.ts';
 import { isLeftOut, nameOf, type SetFacts } from './situation.ts';
 import { closureAt } from '../time/windows.ts';
 import { policyOf } from '../objects/policy.ts';
+import { onlyGainsPins } from './firstPins.ts';
 
 // What the set writes itself, beside its Fleet. None of it needs a proof: it is good content, or content that the Release has had, or the
 // first wave of an install.
@@ -20,9 +21,7 @@ interface Sources {
 
 export function directWrites(facts: SetFacts, ledger: Ledger, sources: Sources): Release[] {
   const { live, latest, fleet, isFrozen = false } = facts;
-  const namesIn = (test: (change: Ledger['changes'][number]) => boolean): Set<string> =>
-    new Set(ledger.changes.filter(test).flatMap(({ wanted }) => wanted.map(([name]) => name)));
-  const goingBack = namesIn(({ goesBack }) => goesBack === true);
+  const leaving = goingBack(ledger);
   const installing = new Set(
     ledger.changes.flatMap((one) =>
       one.kind === 'Install' && !isHeld(one) ? installedFirst(facts, one).map(nameOf) : [],
@@ -42,17 +41,15 @@ export function directWrites(facts: SetFacts, ledger: Ledger, sources: Sources):
       release !== undefined &&
       !isLeftOut(release) &&
       !isSameContent(release, content);
-    if (goingBack.has(name) && !isFleetGoingBack && takes(good)) return give(good);
+    if (leaving.has(name) && !isFleetGoingBack && takes(good)) return give(good);
     if (isFrozen || wanted === undefined) return [];
     if (returning.has(name) && !isFleetGoingBack && takes(good)) return give(good);
     if (installing.has(name) && (release === undefined || takes(wanted))) return give(wanted);
     if (release === undefined)
-      return give(
-        (goingBack.has(name) ? undefined : storedFor(facts, facts.deleted?.get(name), good)) ?? good,
-      );
+      return give((leaving.has(name) ? undefined : storedFor(facts, facts.deleted?.get(name), good)) ?? good);
     return digestOf(release) === undefined && takes(good) ? give(good) : corrected(facts, release, good);
   };
-  return [...new Set([...latest.releases.keys(), ...goingBack])].flatMap(writeFor);
+  return [...new Set([...latest.releases.keys(), ...leaving])].flatMap(writeFor);
 }
 
 /** The closed window that keeps Releases from returning to their good content. */
@@ -65,7 +62,7 @@ export function closureFor(
 
 /** The Release with a content, under the name of a revision that has it. In manual mode, it needs a request, as from the Fleet. */
 function given(
-  { revisions, now }: SetFacts,
+  { revisions, latest, now }: SetFacts,
   { generated, good }: Sources,
   { release, content }: Record<'release' | 'content', Release | undefined>,
 ): Release[] {
@@ -77,7 +74,7 @@ function given(
     ) ?? good;
   const next = written(release, from.releases.get(name) ?? content, from.version);
   return [
-    policyOf(next).isManual
+    policyOf(next).isManual && !onlyGainsPins(latest, release, content)
       ? withSync({ ...release, ...next }, { id: `set-${now.getTime()}`, isForced: false })
       : next,
   ];

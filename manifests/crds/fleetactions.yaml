@@ -113,7 +113,13 @@ spec:
                   maxLength: 1024
                 version:
                   type: string
-                  description: The version, for SetVersion. Approve is rejected if another one is rolled out.
+                  description: The version, for SetVersion. Approve, Resume and Expedite are rejected if it is another one by now.
+                  minLength: 1
+                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
+                  maxLength: 128
+                shown:
+                  type: string
+                  description: "For Expedite in the Fleet of a ReleaseSet: it is rejected if the latest revision is another one. Unlike version, it rolls out nothing that is held."
                   minLength: 1
                   pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
                   maxLength: 128
@@ -161,6 +167,12 @@ spec:
                   type: string
                   description: What was done, or why it was rejected.
                   maxLength: 32768
+                offered:
+                  type: string
+                  description: "If it was rejected: the revision that the message offers in its place."
+                  minLength: 1
+                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
+                  maxLength: 128
                 at:
                   type: string
                   description: When.

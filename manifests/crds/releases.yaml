@@ -1071,6 +1071,13 @@ spec:
                               optional:
                                 type: boolean
                                 description: "If true, the object may be missing. Default: false."
+                              pinned:
+                                type: object
+                                description: The data of the ConfigMap, which is then not read. A ReleaseSet with a Fleet sets it.
+                                maxProperties: 10000
+                                additionalProperties:
+                                  type: string
+                                  maxLength: 1048576
                               key:
                                 type: string
                                 description: "The key that contains the values. Default: values.yaml."
@@ -1638,6 +1645,13 @@ spec:
                           optional:
                             type: boolean
                             description: "If true, the object may be missing. Default: false."
+                          pinned:
+                            type: object
+                            description: The data of the ConfigMap, which is then not read. A ReleaseSet with a Fleet sets it.
+                            maxProperties: 10000
+                            additionalProperties:
+                              type: string
+                              maxLength: 1048576
                         description: A ConfigMap or Secret with variables.
                       description: Variables from the data of ConfigMaps and Secrets; `variables` override them.
                       maxItems: 32
@@ -4826,6 +4840,10 @@ spec:
                           maximum: 9007199254740991
                       description: The pods of all its workloads, by which the Fleet tells a scale-up from a failure.
                   description: "Only for a member of a Fleet: why it may not run its version."
+                crashing:
+                  type: string
+                  description: "Only in a ReleaseSet with a Fleet: a workload whose new pods keep crashing, or cannot pull their image."
+                  maxLength: 32768
                 contentType:
                   type: string
                   enum:

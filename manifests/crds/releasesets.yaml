@@ -1098,9 +1098,6 @@ spec:
                       hasNewer:
                         type: boolean
                         description: The source has changed it since it was held, and that has not ended the hold.
-                      hasHotfix:
-                        type: boolean
-                        description: A later change of its other Releases can be expedited past the failure.
                       lastGood:
                         type: string
                         description: The revision to which it can go back. If it is proven, that is one from before its last change.

@@ -72,7 +72,10 @@ export function setPage({ set, releases }: SetState, page: Page): string[] {
   const culprits = culpritsOf(set);
   const cellOf = (own: readonly Release[]): Cell | string => {
     const culprit = own.find(({ metadata }) => culprits.has(metadata.name));
-    if (culprit !== undefined) return { text: `FAILED ${originOf(culprit)}`, tone: 'bad' };
+    if (culprit !== undefined) {
+      const [wanted, running] = [originOf(culprit, 'wanted'), originOf(culprit)];
+      return { text: `FAILED ${wanted}${running === wanted ? '' : `, runs ${running}`}`, tone: 'bad' };
+    }
     const worst = own.find((one) => readinessOf(one).status !== 'True') ?? own[0];
     if (worst === undefined) return '-';
     const { reason, tone } = readinessOf(worst);

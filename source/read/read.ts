@@ -56,7 +56,7 @@ export async function fetchVariables(
   const found: (DataObject | undefined)[] = [];
   let count = 0;
   for (const reference of content.variablesFrom ?? []) {
-    const object = await read(client, namespace, reference);
+    const object = await readReferenced(client, namespace, reference);
     seen?.(`${reference.kind}/${reference.name}`, object?.metadata.resourceVersion ?? '');
     count += Object.keys(object?.data ?? {}).length;
     if (count > MAX_VARIABLES)
@@ -68,12 +68,15 @@ export async function fetchVariables(
   return variablesOf(content, namespace, found);
 }
 
-async function read(
+/** The object of an entry of `variablesFrom` or `valuesFrom`; undefined if it does not exist. @throws SourceError */
+export async function readReferenced(
   client: KubeClient,
   namespace: string,
   reference: VariablesReference,
 ): Promise<DataObject | undefined> {
-  const { kind, name } = reference;
+  const { kind, name, pinned } = reference;
+  if (kind === 'ConfigMap' && pinned !== undefined)
+    return { apiVersion: 'v1', kind, metadata: { name, namespace }, data: pinned };
   const resource = kind === 'Secret' ? SECRETS : CONFIG_MAPS;
   return await findLive<DataObject>(client, resource, { namespace, name }).catch((error: unknown) => {
     throw unreadable(error, describeReference(reference, namespace));
@@ -103,7 +106,7 @@ export async function fetchValues(
   const { namespace = '' } = metadata;
   const found: FetchedValues = { texts: [], names: [], flags: [], secret: new Set(), hidden: [] };
   for (const reference of spec.content?.helm?.valuesFrom ?? []) {
-    const object = await read(client, namespace, reference);
+    const object = await readReferenced(client, namespace, reference);
     seen?.(`${reference.kind}/${reference.name}`, object?.metadata.resourceVersion ?? '');
     const text = valuesIn(reference, namespace, object);
     if (text === undefined) continue;

@@ -5,6 +5,7 @@ import { withDigest } from '../../engine/revisions/revision.ts';
 import type { Latest } from '../../engine/sets/situation.ts';
 import type { Fetched } from '../../engine/source/fetched.ts';
 import type { Reads } from '../survey/reads.ts';
+import { SET_ORIGIN } from '../../api/annotations.ts';
 
 interface Pinning {
   /** What people know a version by that has neither a pinned source nor an image. */
@@ -55,10 +56,13 @@ export async function pinned(
   for (const { release, origins: images, own, values } of all) {
     const pins = [own, values].filter((one) => one !== undefined);
     const contents = pins.map(({ content }) => content.id);
-    releases.set(
-      release.metadata.name,
-      withDigest(release, withSources(release.spec, own, values), contents),
-    );
+    const made = withDigest(release, withSources(release.spec, own, values), contents);
+    // Commits and the versions of charts are in the spec.
+    const tags = [...images, ...pins.flatMap(({ source, origin }) => (source.oci ? origin : []))];
+    const { git, chart } = made.spec.source;
+    const origin = tags.join('+') || (pins.length === 0 && (git ?? chart) === undefined ? ofSpec : '');
+    const annotations = { ...made.metadata.annotations, ...(origin !== '' && { [SET_ORIGIN]: origin }) };
+    releases.set(release.metadata.name, { ...made, metadata: { ...made.metadata, annotations } });
     origins.set(release.metadata.name, [...images, ...pins.map(({ origin }) => origin)].join('+') || ofSpec);
   }
   return { releases, origins };

@@ -140,7 +140,7 @@ test('All pages give the failure one state, and one application goes back alone'
   expect(await Promise.all(['search-staging', 'search-prod'].map(imageOf))).toEqual(['web:2', 'web:2']);
 
   const third = (await repository.commit(filesOf('2'))).slice(0, 7);
-  await page.getByText('a newer change waits').waitFor();
+  await page.getByText('there is a newer commit').waitFor();
   await page.getByRole('group', { name: 'Actions for cart' }).getByRole('button', { name: 'Resume' }).click();
   await dialog.getByText(`cart-prod: ${first} → ${third}`).waitFor();
   await dialog.getByLabel('Reason').fill('fixed');

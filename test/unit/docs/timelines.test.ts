@@ -17,13 +17,29 @@ const wait = (label: string, ms = LATER): Step => [`*${label}*`, (set) => set.wo
 
 const TIMELINES: [heading: string, applications: string[], steps: Step[]][] = [
   [
-    'A fix',
+    'A failure in staging',
     ['web'],
     [
       ['image 2 in all overlays; it crashes', (set) => set.push(images('bad'), SOON)],
       wait('the deadline of the wave passes'),
-      ['image 3 in all overlays', (set) => set.push(images('3'), SOON)],
-      wait('staging passes its soak'),
+      ['image 3 in all overlays', (set) => set.push(images('3'))],
+      ['`fleet resume --application web --version REVISION`', (set) => set.resume('web')],
+    ],
+  ],
+  [
+    'A promotion while staging is down',
+    ['web'],
+    [
+      ['image 3 in staging', (set) => set.push(images('3', ['staging']))],
+      ['*the pods of staging begin to crash*', (set) => set.restart('web.staging', { isSick: true })],
+      ['image 3 in production', (set) => set.push(images('3', ['eu', 'us']))],
+      [
+        '*staging recovers*',
+        (set) => {
+          set.restart('web.staging');
+          set.world.run(LATER);
+        },
+      ],
     ],
   ],
   [
@@ -46,15 +62,15 @@ const TIMELINES: [heading: string, applications: string[], steps: Step[]][] = [
       ],
       ['image 3', (set) => set.push({ 'web/image': '3' })],
       ['`fleet resume --application web`', (set) => set.act('Resume', { application: 'web' }, SOON)],
-      wait('staging passes its soak'),
+      ['`fleet resume --application web --version REVISION`', (set) => set.resume('web')],
     ],
   ],
   [
-    'A hotfix beside another application',
+    'An urgent change beside another application',
     ['web', 'db'],
     [
       ['image 2 of db', (set) => set.push({ 'db/image': '2' }, SOON)],
-      ['image 2 of web, the hotfix', (set) => set.push({ 'web/image': '2' }, 10_000)],
+      ['image 2 of web, which is urgent', (set) => set.push({ 'web/image': '2' }, 10_000)],
       ['`fleet expedite --application web`', (set) => set.act('Expedite', { application: 'web' }, SOON)],
       wait('web passes its soak in staging', 80_000),
       wait('db passes its soak again'),
@@ -69,10 +85,7 @@ function cellsOf(set: Simulated, applications: string[]): string[] {
   return [
     each((name) => imagesOf(name)[0] ?? ''),
     each((name) => [...new Set(imagesOf(name).slice(1))].join(' and ')),
-    each(
-      (name) =>
-        `\`${set.row(name)?.state ?? ''}\`${set.row(name)?.hasNewer ? ', and a newer change waits' : ''}`,
-    ),
+    each((name) => `\`${set.row(name)?.state ?? ''}\``),
   ];
 }
 

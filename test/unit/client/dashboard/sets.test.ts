@@ -42,10 +42,7 @@ test.each([
   [{ state: 'Proven', lastGood: 'r0' }, ['set-version apps r0']],
   [{ state: 'RollingOut' }, ['set-version apps r1', 'expedite apps']],
   [{ state: 'Waiting', updated: 0 }, ['expedite apps']],
-  [
-    { state: 'Failed', isHeld: true, lastGood: 'r1', hasHotfix: true },
-    ['set-version apps r1', 'resume apps', 'expedite apps'],
-  ],
+  [{ state: 'Failed', isHeld: true, lastGood: 'r1' }, ['set-version apps r1', 'resume apps']],
   [{ state: 'Stopped', isHeld: true }, ['resume apps']],
 ])('An application with %j has the actions %j, and the Fleet has none that changes all', (row, wanted) => {
   const fleet = { metadata, status: { currentVersion: 'r1', completedVersions: ['r1', 'r0'] } } as Fleet;

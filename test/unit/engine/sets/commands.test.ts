@@ -18,7 +18,7 @@ const why = ({ world }: Running): string =>
 
 describe('expedite', () => {
   test.each(['Failed', 'Stopped'])(
-    'takes a hotfix before the next poll, and leaves what is %s',
+    'takes a commit before the next poll, and leaves what is %s',
     async (state) => {
       const set = await running();
       await set.push(
@@ -78,23 +78,47 @@ describe('expedite', () => {
     expect([set.has('web'), set.has('db')]).toEqual(['2 2 2', '2 2 2']);
   });
 
-  test('lets a hotfix of production pass a failed staging', async () => {
+  test('passes a failed staging only with --skip-canary', async () => {
     const set = await running();
     await set.push(images('bad', ['staging']));
     await set.push(images('2', ['eu', 'us']));
-    expect([set.has('web'), why(set)]).toEqual([
-      'bad 1 1',
-      expect.stringMatching(/Hotfix only .* expedite kura --application web/),
-    ]);
     set.act('Expedite', { application: 'web' });
+    expect([set.has('web'), set.answer()]).toEqual([
+      'bad 1 1',
+      expect.stringMatching(/^Refused: .*--skip-canary/),
+    ]);
+    set.act('Expedite', { application: 'web', skipCanary: true });
     expect([set.has('web'), set.row('web')?.state]).toEqual(['bad 2 2', 'Failed']);
   });
 
-  test('is not advised if production has the failed change too', async () => {
+  test.each(['shown', 'version'])(
+    'with %s fails if the source has moved on, and offers the new revision',
+    async (field) => {
+      const set = await running();
+      await set.push({ 'web/image': '2' }, 10_000);
+      const seen = set.world.set.status?.generated;
+      set.repository.commit({ 'web/image': '3' });
+      set.world.pushed = await set.repository.expand(set.world.set);
+      expect(set.act('Expedite', { [field]: seen, skipCanary: true }, 10_000)).toBe('Refused');
+      const version = set.world.set.status?.generated ?? '';
+      expect([set.has('web').slice(2), set.answer()]).toEqual([
+        '1 1',
+        expect.stringMatching(
+          new RegExp(`- web.eu: 0 → 2\n.*expedite kura --version ${version} --skip-canary `, 's'),
+        ),
+      ]);
+      set.act('Expedite', { version, skipCanary: true }, 20_000);
+      expect(set.has('web')).toBe('3 3 3');
+    },
+  );
+
+  test('rolls out what is held only with --skip-canary and a revision that the user has named', async () => {
     const set = await running();
-    await set.push({ 'web/image': 'bad' });
-    await set.push({ 'web.eu/note': 'a' });
-    expect(why(set)).not.toContain('Hotfix');
+    await set.push(images('bad'));
+    await set.push(images('2', ['eu', 'us']));
+    const [shown = '', wish] = [set.world.set.status?.generated, { application: 'web', skipCanary: true }];
+    expect([set.act('Expedite', { ...wish, shown }), set.has('web')]).toEqual(['Refused', 'bad 1 1']);
+    expect([set.act('Expedite', { ...wish, version: shown }), set.has('web')]).toEqual(['Done', 'bad 2 2']);
   });
 
   test.each([
@@ -124,11 +148,11 @@ describe('resume', () => {
     set.act('Resume', { application: 'web' });
     expect([set.has('web'), set.answer()]).toEqual([
       '3 1 1',
-      expect.stringMatching(/change:\n {2}web.staging: 0 → 2$/),
+      expect.stringMatching(/change:\n {2}web.staging: 0 → 2\nStill held: .* resume kura --application web/),
     ]);
   });
 
-  test('after a further build for staging returns the withdrawn version only when it is repeated', async () => {
+  test('after a further build for staging returns the withdrawn version only at a revision that is named', async () => {
     const set = await running();
     const version = set.world.set.status?.revision ?? '';
     await set.push(images('2'));
@@ -138,12 +162,14 @@ describe('resume', () => {
       set.act('Resume', { application: 'web' });
       expect(set.has('web')).toBe(`${image} 1 1`);
     }
-    expect(set.answer()).toMatch(/^Refused: .* web.eu, web.us .* run the command again/);
-    set.act('Resume', { application: 'web' });
+    expect(set.answer()).toMatch(
+      /^Refused: .* would change:\n- web.eu: 0 → 4\n- web.us: 0 → 4\n.* --version /,
+    );
+    set.resume('web');
     expect(set.has('web')).toBe('5 2 2');
   });
 
-  test('does not return a withdrawn version while the source is not read', async () => {
+  test('does not return a withdrawn version to production while the source is not read', async () => {
     const set = await running();
     const version = set.world.set.status?.revision ?? '';
     await set.push(images('2'));
@@ -151,7 +177,10 @@ describe('resume', () => {
     set.world.pushed = set.world.latest;
     set.world.poll = () => undefined;
     set.act('Resume', { application: 'web' });
-    expect([set.has('web'), set.answer()]).toEqual(['1 1 1', expect.stringMatching(/^Refused: .* source/)]);
+    expect([set.has('web').slice(2), set.answer()]).toEqual([
+      '1 1',
+      expect.stringContaining('has not read its source'),
+    ]);
   });
 
   test('after a pause too, gives staging its fix alone', async () => {

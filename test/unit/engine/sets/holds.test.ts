@@ -13,9 +13,15 @@ describe.each([
   test.each([
     ['staging is reverted', images(undefined, ['staging']), '1 1 1', 'Stopped'],
     ['staging is fixed', images('2', ['staging']), '2 1 1', 'Stopped'],
-    ['two of three are fixed', images('2', ['staging', 'eu']), '2 2 1', 'Stopped'],
+    ['two of three are fixed', images('2', ['staging', 'eu']), '2 1 1', 'Stopped'],
+    [
+      'staging is fixed, and the base edited',
+      { ...images('2', ['staging']), 'web/note': 'a' },
+      '2 1 1',
+      'Stopped',
+    ],
     ['production is fixed', images('2', ['eu', 'us']), 'bad 1 1', 'Failed'],
-    ['all are fixed', images('2'), '2 2 2', 'Proven'],
+    ['all are fixed', images('2'), '2 1 1', 'Stopped'],
     ['all are reverted', images(undefined), '1 1 1', 'Proven'],
   ])('%s', async (__, files, expected, state) => {
     const set = await running();
@@ -26,21 +32,12 @@ describe.each([
   });
 });
 
-test('A Release that a change has broken has to recover with its fix, also after the rollout of another application', async () => {
+test('No commit spreads what has failed in production, also after the rollout of another application', async () => {
   const set = await running({ fleet: { ...FLEET, waves: [{ percent: 1, soak: '10s' }, { soak: '10s' }] } });
   await set.push({ ...images('bad'), 'web.staging/image': '2' });
   await set.push({ 'db/image': '2' });
   await set.push({ 'web/note': 'a' });
-  expect([set.has('web').match(/bad/g)?.length, set.row('web')?.state]).toEqual([1, 'Failed']);
-});
-
-test('A fix of a failed production does not wait for a failed staging', async () => {
-  const set = await running();
-  await set.push(images('bad', ['eu']));
-  await set.push(images('bad', ['staging']));
-  expect(set.has('web')).toBe('bad bad 1');
-  await set.push(images('2', ['eu']));
-  expect([set.has('web'), set.row('web')?.state]).toEqual(['bad 2 1', 'Failed']);
+  expect([set.has('web').match(/bad/g)?.length, set.row('web')?.isHeld]).toEqual([1, true]);
 });
 
 test('A revert needs no approval, and waits for the windows', async () => {
@@ -71,7 +68,7 @@ describe('After going back', () => {
     const set = await stopped();
     await set.push(files);
     expect([set.has('web'), set.row('web')]).toMatchObject(['1 1 1', { state: 'Stopped', hasNewer: true }]);
-    set.act('Resume', { application: 'web' });
+    set.resume('web');
     expect(set.has('web')).toBe('2 2 2');
   });
 
@@ -90,7 +87,7 @@ describe('After going back', () => {
   });
 
   test.each([
-    ['5', { clusters: undefined }, ['held', 'since']],
+    ['5', { clusters: undefined }, ['since']],
     ['6', { clusters: 'a digest', expeditedBy: 'kura-1' }, []],
   ] as const)(
     'a stop of format %s lasts until a resume, or a full revert',
@@ -101,14 +98,14 @@ describe('After going back', () => {
         set.world.record = record && {
           ...omit(record, 'waysBack', ...(format === '5' ? (['returning', 'orphans'] as const) : [])),
           ...fields,
-          changes: record.changes.map((change) => omit(change, 'joined', ...lacking)),
+          changes: record.changes.map((change) => omit(change, ...lacking)),
         };
         await set.push({ 'web/image': image });
         expect([set.has('web'), set.row('web')?.state]).toEqual([
           '1 1 1',
           image === '1' ? 'Proven' : 'Stopped',
         ]);
-        set.act('Resume', { application: 'web' });
+        set.resume('web');
         expect(set.has('web')).toBe(`${image} ${image} ${image}`);
         expect(set.world.record).not.toHaveProperty('expeditedBy');
       }
@@ -162,7 +159,7 @@ describe('During a pause', () => {
     },
   );
 
-  test('a hotfix of another application is expedited alone', async () => {
+  test('a change of another application is expedited alone', async () => {
     const set = await paused('2');
     await set.push({ 'db/image': '2' });
     set.act('Expedite', { skipCanary: true }, 20_000);

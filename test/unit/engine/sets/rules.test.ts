@@ -93,7 +93,7 @@ test.each([10_000, HOUR / 6])(
     await set.push({ web: 'bad' }, ms);
     set.change(WITHOUT_CANARY);
     await set.push({});
-    expect([set.has('web'), set.row('web')?.state]).toEqual(['- 1 1', 'Failed']);
+    expect([set.has('web'), set.row('web')?.state]).toEqual(['- 1 1', ms > 60_000 ? 'Failed' : 'Stopped']);
   },
 );
 

@@ -27,6 +27,8 @@ const NOTHING = {
 export interface Watcher {
   /** Whether the pods of a Release with this spec crash. */
   crashes: (release: Release) => boolean;
+  /** How long its pods take to become ready, or to be seen crashing (ms). Without it, a crash fails the Release at once. */
+  startMs?: (release: Release) => number | undefined;
   /** Why it applies nothing. */
   obstacleTo?: (release: Release) => 'ClusterUnavailable' | 'OwnershipConflict' | undefined;
   onWrite: (before: Release | undefined, after: Release) => void;
@@ -206,6 +208,12 @@ export class SetWorld {
     }
   }
 
+  /** The pods of a Release start again, with the content that it has. */
+  restart(name: string): void {
+    const release = this.releases.get(name);
+    if (release !== undefined) this.#apply({ ...release, status: {} });
+  }
+
   applyAll(): void {
     for (const release of this.releases.values()) this.#apply(release);
   }
@@ -239,8 +247,12 @@ export class SetWorld {
     const isSeen = status?.observedGeneration === observedGeneration;
     const [{ status: isApplied, reason: before } = { status: 'True' }] = status?.conditions ?? [];
     if (isSeen && obstacle !== undefined && obstacle === before) return;
-    if (isSeen && obstacle === undefined && isApplied === 'True' && status.sync?.recent?.[0]?.id === id)
-      return;
+    const isCurrent =
+      isSeen && obstacle === undefined && isApplied === 'True' && status.sync?.recent?.[0]?.id === id;
+    const isStarting = status?.conditions?.at(-1)?.reason === 'Progressing' && status.crashing === undefined;
+    const startMs = this.watcher.startMs?.(release);
+    const hasStarted = START + this.nowMs - Date.parse(status?.lastSuccessful?.at ?? '') >= (startMs ?? 0);
+    if (isCurrent && !(isStarting && hasStarted)) return;
     const at = new Date(START + this.nowMs).toISOString();
     if (obstacle !== undefined) {
       const tried = obstacle === 'OwnershipConflict' && { lastAttempted: { renderRef: 'sha256:0', at } };
@@ -257,10 +269,11 @@ export class SetWorld {
       return;
     }
     const isPinned = release.spec.pin !== undefined;
-    const [health, reason] =
-      !isPinned && this.watcher.crashes(release)
-        ? (['False', 'Degraded'] as const)
-        : (['True', 'AllHealthy'] as const);
+    // The pods have started while their cluster was out of reach.
+    const isSlow = !isCurrent && (startMs ?? 0) > 0 && before !== 'ClusterUnavailable';
+    const isCrashing = !isSlow && !isPinned && this.watcher.crashes(release);
+    const health = isSlow || isCrashing ? ('False' as const) : ('True' as const);
+    const reason = health === 'True' ? 'AllHealthy' : startMs === undefined ? 'Degraded' : 'Progressing';
     const common = { lastTransitionTime: at, message: '', observedGeneration };
     const conditions = [
       { ...common, type: 'Applied', status: 'True' as const, reason: isPinned ? 'Pinned' : 'Applied' },
@@ -271,7 +284,13 @@ export class SetWorld {
     const lastSuccessful = { renderRef: `sha256:${observedGeneration}`, revision: '', at };
     this.releases.set(name, {
       ...release,
-      status: { observedGeneration, conditions, lastSuccessful, ...sync } as NonNullable<Release['status']>,
+      status: {
+        observedGeneration,
+        conditions,
+        lastSuccessful,
+        ...sync,
+        ...(isCrashing && { crashing: 'Deployment web' }),
+      } as NonNullable<Release['status']>,
     });
   }
 }

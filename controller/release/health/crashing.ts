@@ -1,0 +1,51 @@
+// Tells a set whether a Release that is not ready is crashing or only starting (docs/reference/set-rollouts.md, "The rules").
+import { describe } from '../../../api/object.ts';
+import { podsOf } from '../../../apply/live/pods.ts';
+import type { PlannedObject } from '../../../engine/plan/plan.ts';
+import { cannotStart } from '../../../engine/pods/crashes.ts';
+import { revisionOf } from '../../../engine/pods/workload.ts';
+import { isForbidden, isNotFound, unless } from '../../../kube/transport/errors.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import type { Findings } from '../outcome/found.ts';
+import { healthReader } from './health.ts';
+import { workloadsOf } from './probation.ts';
+
+/** No watch reports on pods, so they are read at a pace that slows down from the first to the second (ms). */
+const [FIRST_MS, SLOWEST_MS] = [5_000, 30_000];
+const MAX_WORKLOADS = 5;
+
+export async function findCrashing(run: ReleaseRun, current: CurrentRender): Promise<Findings<'crashing'>> {
+  const { services, stored } = run;
+  if (services.fleets.membershipOf(run.release)?.isOfSet !== true) return {};
+  const healthOf = healthReader(run, current);
+  const unhealthy = workloadsOf(current.plan).flatMap((workload) => {
+    const health = healthOf(workload.key);
+    return health === undefined || health.state === 'Healthy'
+      ? []
+      : { workload, since: health.unhealthySince ?? health.since };
+  });
+  if (unhealthy.length === 0) return {};
+  const now = services.now().getTime();
+  const { rollout } = stored.release.status ?? {};
+  // Right after an apply, a workload still calls the pods of the version before its new ones.
+  const appliedAt = rollout?.renderRef === current.rendered.renderRef ? Date.parse(rollout.startedAt) : 0;
+  const since = Math.max(appliedAt, Math.min(...unhealthy.map((one) => one.since)));
+  if (now < since + FIRST_MS) return { requeueAt: since + FIRST_MS };
+  const requeueAt = now + Math.min(Math.max((now - since) / 4, FIRST_MS), SLOWEST_MS);
+  for (const { workload } of unhealthy.slice(0, MAX_WORKLOADS))
+    if (await hasCrashingPods(run, workload)) return { crashing: describe(workload.key), requeueAt };
+  return { requeueAt };
+}
+
+/** Without the right to list pods, the Release counts as starting until a deadline passes. */
+async function hasCrashingPods({ services }: ReleaseRun, { key }: PlannedObject): Promise<boolean> {
+  const found = await podsOf(services.target.client, key).catch(
+    unless((error) => isForbidden(error) || isNotFound(error)),
+  );
+  const now = services.now().getTime();
+  return (
+    found?.pods.some(
+      (pod) => revisionOf(pod) === (found.revision ?? revisionOf(pod)) && cannotStart(pod, now),
+    ) === true
+  );
+}
