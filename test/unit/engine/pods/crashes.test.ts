@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
-import { crashLoopOf } from '../../../../engine/pods/crashes.ts';
+import { cannotStart, crashLoopOf } from '../../../../engine/pods/crashes.ts';
 import { podGroups, podGroupText } from '../../../../engine/pods/podGroups.ts';
 import type { ContainerStatus, Pod } from '../../../../engine/pods/podStatus.ts';
 import { isPodOf, isReadyAtStart, newRevisionOf } from '../../../../engine/pods/workload.ts';
@@ -184,4 +184,14 @@ test('The pods that still run are not the new ones of a rollout that has begun',
   const message = 'Created new replica set "web-new"';
   const conditions = [{ type: 'Progressing', reason: 'NewReplicaSetCreated', message }];
   expect(newRevisionOf(workload('Deployment', { status: { conditions } }), [OLD])).toBe('new');
+});
+
+test.for<[string, Pod, boolean]>([
+  ['keeps crashing', pod(BACKS_OFF), true],
+  ['cannot pull its image', pod(waits('ImagePullBackOff'), { phase: 'Pending' }), true],
+  ['pulls its image', pod(waits('ContainerCreating'), { phase: 'Pending' }), false],
+  ['has crashed once', pod(runs(1, 3)), false],
+  ['is not ready after an hour', pod({ state: { running: { startedAt: ago(3600) } } }), false],
+])('Whether a pod that %s is more than slow', ([, given, wanted]) => {
+  expect(cannotStart(given, NOW)).toBe(wanted);
 });

@@ -1,0 +1,101 @@
+// docs/reference/set-rollouts.md, "The rules"
+import { Readable } from 'node:stream';
+import { expect, test } from 'vitest';
+import { run } from '../../../../plugin/run.ts';
+import { configMapYaml } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
+import { memoryIo } from '../../../unit/plugin/cli/io.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
+import { useReleases } from '../fixture.ts';
+import { SET, useSet } from './fixture.ts';
+
+const releases = useReleases();
+const set = useSet(releases);
+const convoy = useConvoy(releases.cluster);
+const maps = () => `/api/v1/namespaces/${releases.namespace}/configmaps`;
+const edit = (mode: string) => releases.cluster.api.must('PATCH', `${maps()}/shared`, { data: { mode } });
+
+/** Staging and production read `mode` from one ConfigMap. */
+async function running(inline: string, { interval = '1s' } = {}) {
+  const shared = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'shared' }, data: { mode: 'one' } };
+  await releases.cluster.api.must('POST', maps(), shared);
+  await set.create({
+    interval,
+    generators: [{ as: 'env', list: [{ name: 'staging' }, { name: 'prod' }] }],
+    application: "'web'",
+    template: {
+      metadata: { name: '<< env.name >>', labels: { 'convoy.kumodo.io/account': '<< env.name >>' } },
+      spec: {
+        source: { inline },
+        content: {
+          variables: { env: '<< env.name >>' },
+          variablesFrom: [{ kind: 'ConfigMap', name: 'shared' }],
+        },
+      },
+    },
+    fleet: { ownAccounts: ['staging'], canary: { soak: '1s' }, waves: [{ soak: '1s' }] },
+  });
+  await set.until('ReleasesReady');
+}
+
+test(
+  'An edit of a ConfigMap that crashes staging stops production, long before the deadline',
+  LONG_ONLY,
+  async () => {
+    const labels = { app: 'web-${env}' };
+    const template = {
+      metadata: { labels, annotations: { 'convoy.kumodo.io/test-${mode}': 'crash' } },
+      spec: { containers: [{ name: 'main', image: 'example.com/web:${mode}' }] },
+    };
+    const spec = { selector: { matchLabels: labels }, template };
+    await running(
+      `---\n${JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: labels.app }, spec })}`,
+    );
+
+    await edit('fail');
+    await releases.until(({ status }) => status?.crashing?.includes('web-staging') === true, 'staging');
+    await edit('two');
+    await set.until('RolloutStopped', 'web is stopped: staging has failed');
+    await releases.until(({ status }) => status?.crashing === undefined, 'staging');
+    expect(await set.generations()).toEqual({ staging: 3, prod: 1 });
+
+    const resume = (...more: string[]) =>
+      convoy([
+        'fleet',
+        'resume',
+        SET,
+        '--application',
+        'web',
+        '--reason',
+        'a test',
+        '-n',
+        releases.namespace,
+        ...more,
+      ]);
+    const { code, stderr } = await resume();
+    expect([code, stderr]).toEqual([1, expect.stringContaining('- prod: ')]);
+    expect((await resume('--version', /--version (\S+)/.exec(stderr)?.[1] ?? '')).code).toBe(0);
+    await set.until('ReleasesReady');
+  },
+);
+
+test('In a terminal, expedite asks before it hurries what the set has not shown', async () => {
+  await running(configMapYaml('web-${env}', { mode: '${mode}' }), { interval: '1h' });
+  await set.edit({ fleet: { canary: { soak: '1h' }, pace: { waveDeadline: '2h' } } });
+  await set.until('ReleasesReady');
+  const answering = async (answer: string) => {
+    const stdin = Readable.from([Buffer.from(answer)]);
+    const env = { KUBECONFIG: releases.cluster.kubeconfigPath };
+    const { io, written } = memoryIo({ terminal: 100, hasKeyboard: () => true, env, stdin });
+    const code = await run(
+      ['fleet', 'expedite', SET, '--skip-canary', '--reason', 'a test', '-n', releases.namespace],
+      io,
+    );
+    return [code, /- prod: [^]*\[y\/N\]/.test(written.stderr)];
+  };
+  await edit('two');
+  expect([await answering('n\n'), await releases.dataOf('web-prod')]).toEqual([[1, true], { mode: 'one' }]);
+  await edit('three');
+  expect(await answering('y\n')).toEqual([0, true]);
+  await expect.poll(() => releases.dataOf('web-prod'), { timeout: 30_000 }).toEqual({ mode: 'three' });
+});
