@@ -11,6 +11,7 @@ import {
   integer,
   type KeywordRule,
   list,
+  mapOfOne,
   object,
   objectName,
   optional,
@@ -19,6 +20,10 @@ import {
 } from './schema.ts';
 
 const MAX_NAMESPACES = 1_000;
+
+/** The rights that the Releases of a namespace can get. */
+export const GRANTS = ['cluster-admin', 'edit', 'none'] as const;
+export type Grant = (typeof GRANTS)[number];
 
 const namespacesNeedKubeconfig: KeywordRule = {
   rule: '!has(self.namespaces) || has(self.kubeconfig)',
@@ -84,6 +89,13 @@ const spec = object(
           expected: 'the name of a Namespace, or a prefix such as team-*',
         }),
         { maxItems: MAX_NAMESPACES },
+      ),
+    ),
+    grants: optional(
+      mapOfOne(
+        'What `cluster add` has granted to each namespace on that cluster: cluster-admin, edit or none. An edit of this field changes no rights.',
+        GRANTS,
+        { maxProperties: MAX_NAMESPACES + 1 },
       ),
     ),
     paused: optional(

@@ -166,6 +166,20 @@ export function stringMap(
 }
 
 /** Numbers by name. */
+export function mapOfOne<const Value extends string>(
+  description: string,
+  values: readonly Value[],
+  { maxProperties }: { maxProperties: number },
+): TUnsafe<Record<string, Value>> {
+  const additionalProperties = { type: 'string', enum: values };
+  return Type.Unsafe<Record<string, Value>>({
+    type: 'object',
+    description,
+    maxProperties,
+    additionalProperties,
+  });
+}
+
 export function numberMap(
   description: string,
   { maxProperties }: { maxProperties: number },

@@ -246,7 +246,7 @@ export class Controller {
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
-      heirs: new Heirs(this.#releases, wake),
+      heirs: new Heirs(this.#releases, wake, (one, other) => this.#clusters.sharesTarget(one, other)),
       questions: manager.add(questions, remembering),
       others: this.#others(inventories),
       stale: new StaleStatuses(),
@@ -312,6 +312,7 @@ export class Controller {
       readerOf: (creator) =>
         actingFor(creator, this.#services, this.#options.defaultServiceAccount).sourceReader,
       targetOf: (release) => this.#clusters.targetOf(release),
+      sharesTarget: (one, other) => this.#clusters.sharesTarget(one, other),
       refresh: (set) => this.#sets?.refresh(set),
     };
   }

@@ -1,6 +1,8 @@
 import type { KubeClient } from '../../kube/client.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
+import type { Owner } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
 
 /** Requests in flight for one Release. */
 export const CONCURRENCY = 32;
@@ -23,6 +25,8 @@ export interface TargetCluster {
   discovery: Discovery;
   /** Whether it is the cluster that Releases and their inventories are on. Others may be in the hands of a tenant. */
   isHome: boolean;
+  /** On another cluster: whether a Release of another namespace, as labels name it, has the same target as this one. */
+  isNeighbor?: (release: Release, owner: Owner) => boolean;
   /** The only namespace that objects may be applied to; undefined if there is no limit. */
   onlyNamespace?: string | undefined;
 }

@@ -29,6 +29,7 @@ import {
   type NotConnected,
 } from './connection.ts';
 import { Uses } from '../base/uses.ts';
+import { labelValue, type Owner } from '../../api/ownership.ts';
 
 /** Back-off between probes of a cluster that does not answer. Short, so that its Releases resume soon after it is back. */
 const BACKOFF = { baseMs: 1_000, maxMs: 30_000 };
@@ -53,14 +54,21 @@ export class Clusters {
 
   constructor(
     home: Services,
-    options: ConnectorOptions & { defaultServiceAccount: string | undefined; shard: ControllerShard },
+    options: Omit<ConnectorOptions, 'isNeighbor'> & {
+      defaultServiceAccount: string | undefined;
+      shard: ControllerShard;
+    },
   ) {
     this.#home = home;
     this.#defaultServiceAccount = options.defaultServiceAccount;
     this.#wakeRelease = options.wake;
     this.#shard = options.shard;
     this.#loop = new ReconcileLoop('Cluster', home, { backoff: BACKOFF });
-    this.#connector = new Connector(home, options, (link) => this.#probeNow(link));
+    this.#connector = new Connector(
+      home,
+      { ...options, isNeighbor: (release, owner) => this.#isNeighbor(release, owner) },
+      (link) => this.#probeNow(link),
+    );
     this.#clusters = reflectorOf<Cluster>(home.home.client, RESOURCES.Cluster, {
       onFault: (fault) => {
         home.watchFault(fault);
@@ -215,7 +223,30 @@ export class Clusters {
     const cluster = this.#clusterOf(release);
     if (key === undefined || (cluster !== undefined && isHomeCluster(cluster))) return HOME;
     if (cluster === undefined) return clusterOf(release);
-    return this.#links.get(key)?.connection?.server ?? key;
+    const { server } = this.#links.get(key)?.connection ?? {};
+    return server === undefined ? key : (URL.parse(server)?.href.replace(/\/+$/, '') ?? server);
+  }
+
+  /** See Others.sharesTarget. */
+  sharesTarget(one: Release, other: Release): boolean {
+    return this.targetOf(one) === this.targetOf(other);
+  }
+
+  /** See TargetCluster.isNeighbor. An owner that is gone counts if its namespace has, or was given, a way to that cluster. */
+  #isNeighbor(release: Release, { namespace, name }: Owner): boolean {
+    const near = this.#home.heirs.releases.list().filter(({ metadata }) => metadata.namespace === namespace);
+    const owners = near.filter(({ metadata }) => labelValue(metadata.name) === name);
+    if (owners.length > 0) return owners.every((one) => this.sharesTarget(release, one));
+    // A tenant can list any namespace in a Cluster of its own.
+    const through = this.#clusters
+      .list()
+      .filter(({ metadata }) => metadata.namespace !== release.metadata.namespace)
+      .map(({ metadata }): Release => ({
+        ...release,
+        metadata: { name, namespace },
+        spec: { source: {}, clusterRef: metadata },
+      }));
+    return [...near, ...through].some((one) => this.sharesTarget(release, one));
   }
 
   #connected(release: Release): Services {

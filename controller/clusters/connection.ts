@@ -41,6 +41,7 @@ export interface ConnectorOptions {
   observe: (target: TargetCluster, onFault: (fault: ReflectorFault) => void) => Observer;
   /** Adds a Release to the work queue. */
   wake: (release: string) => void;
+  isNeighbor: NonNullable<TargetCluster['isNeighbor']>;
 }
 
 /** Connects to other clusters: creates the transport, discovery and watches of each. */
@@ -119,6 +120,7 @@ export class Connector {
         watcher: client,
         discovery: new Discovery(transport),
         isHome: false,
+        isNeighbor: this.#options.isNeighbor,
       };
       const onFault = (fault: ReflectorFault): void => {
         this.#home.watchFault(fault);

@@ -102,6 +102,8 @@ export interface Others {
   readerOf(creator: Release | ReleaseSet): KubeClient;
   /** Equal for Releases on the same cluster; HOME for the one that the controller runs in. */
   targetOf(release: Release): string;
+  /** Whether one can hand an object to the other. It decides who is asked, who waits for whom, and who may take. */
+  sharesTarget(one: Release, other: Release): boolean;
   /** Has a set fetch its sources now. */
   refresh(set: ReleaseSet): void;
 }

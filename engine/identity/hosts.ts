@@ -17,7 +17,7 @@ const REGISTRIES: Hosts = {
   AWS: [ECR, 'ACCOUNT.dkr.ecr.REGION.amazonaws.com'],
   Google: [/^(?:[a-z][a-z\d-]*-docker\.pkg\.dev|(?:[a-z]+\.)?gcr\.io)$/, 'LOCATION-docker.pkg.dev or gcr.io'],
   // The hyphen is of registries whose names are protected against reuse.
-  Azure: [/^[a-z\d]+(?:-[a-z\d]+)?\.azurecr\.io$/, 'NAME.azurecr.io'],
+  Azure: [/^[a-z\d]+(?:-[a-z\d]+)?(?:\.[a-z\d]+\.geo)?\.azurecr\.io$/, 'NAME.azurecr.io'],
 };
 
 const API_SERVERS: Hosts = {

@@ -1,10 +1,7 @@
 import { DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { InstallSettings } from './installation.ts';
-
-/** The rights that Releases get at the installation. */
-export const GRANTS = ['cluster-admin', 'edit', 'none'] as const;
-export type Grant = (typeof GRANTS)[number];
+import { type Grant, GRANTS } from '../../api/cluster.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
 const READS = ['get', 'list', 'watch'];

@@ -42,6 +42,13 @@ export function below(url: string, address: string): string | undefined {
   return rest.length === 0 ? url : url.replace(/([^/:])$/, '$1/') + rest.join('/');
 }
 
+/** As `below`, but a repository is the same with and without `.git` at its end. */
+export function belowGit(url: string, address: string): string | undefined {
+  const other = url.endsWith('.git') ? url.slice(0, -4) : `${url}.git`;
+  const isRepository = segmentsOf(url).length > 0 && !url.endsWith('/') && isPlainAddress(other);
+  return below(url, address) ?? (isRepository && below(other, address) === other ? other : undefined);
+}
+
 /** For an address that a server names, which may have a query. */
 export function leadsBelow(url: string, { origin, pathname }: URL): boolean {
   return below(url, origin + pathname) !== undefined;

@@ -1,7 +1,7 @@
 // A login that an administrator gives to many namespaces (docs/reference/source-kinds.md, "Shared logins").
 import { listsNamespace, NAMESPACE_ENTRY } from '../../api/namespaceList.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { below, isPlainAddress } from './below.ts';
+import { below, belowGit, isPlainAddress } from './below.ts';
 import { SourceError } from './fetched.ts';
 import { hasCredentials, parseGitUrl } from './gitUrl.ts';
 
@@ -83,11 +83,17 @@ export function sharedLoginFor(
   logins: readonly SharedLogin[],
   { type, address, namespace }: Asker,
 ): SharedLogin | undefined {
+  const within = type === 'git' ? belowGit : below;
   const matching = logins.filter(
     (one) =>
-      one.type === type && listsNamespace(one.namespaces, namespace) && below(one.url, address) !== undefined,
+      one.type === type &&
+      listsNamespace(one.namespaces, namespace) &&
+      within(one.url, address) !== undefined,
   );
-  const nearest = matching.filter((one) => matching.every(({ url }) => below(url, one.url) !== undefined));
+  const deepest = matching.filter((one) => matching.every(({ url }) => within(url, one.url) !== undefined));
+  // One login may be for `shop`, and another for `shop.git`.
+  const exact = deepest.filter(({ url }) => below(url, address) !== undefined);
+  const nearest = exact.length > 0 ? exact : deepest;
   const [first, second] = nearest.sort((a, b) => a.name.localeCompare(b.name));
   if (first === undefined || second === undefined) return first;
   throw new SourceError(

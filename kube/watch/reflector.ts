@@ -8,7 +8,7 @@ import { BRIEF_WATCH_S, CatchUps } from './catchUp.ts';
 import { ListCheck } from './listCheck.ts';
 import { listAll, watchEvents, listWatchOf, type Exchange, type ListWatch } from './listWatch.ts';
 import { mayBlameVersion, mustRelist, retryAfterMs, wasConnected } from './resume.ts';
-import { isOlderVersion, IDLE_MS, idleMs, watchSeconds } from './watchTimes.ts';
+import { isOlderVersion, IDLE_MS, idleMs, PAGE_MS, watchSeconds } from './watchTimes.ts';
 import { ObjectStore, type ChangeHandler } from './store.ts';
 
 /** A failure that the reflector has already handled. */
@@ -334,7 +334,7 @@ export class Reflector<T extends KubeObject> {
     this.#options.onFault(this.#fault);
   }
 
-  #exchange(signal: AbortSignal, limitMs = IDLE_MS): Exchange {
+  #exchange(signal: AbortSignal, limitMs = PAGE_MS): Exchange {
     return { clock: this.#clock, idleMs: this.#options.idleMs ?? limitMs, signal };
   }
 }

@@ -53,5 +53,8 @@ export function idleMs(seconds: number): number {
   return seconds * 1_000 + GRACE_MS;
 }
 
-/** Default limit for a single watch and for a page of a list. */
+/** Default limit for a single watch. */
 export const IDLE_MS = idleMs(SHORTEST_S * (1 + JITTER));
+
+/** Limit for a page of a list. A busy API server may queue it, and allows it a minute. */
+export const PAGE_MS = idleMs(60);

@@ -136,6 +136,16 @@ spec:
                   description: Other namespaces whose Releases may use this Cluster. Whoever may create namespaces can match a prefix.
                   maxItems: 1000
                   x-kubernetes-list-type: atomic
+                grants:
+                  type: object
+                  description: "What `cluster add` has granted to each namespace on that cluster: cluster-admin, edit or none. An edit of this field changes no rights."
+                  maxProperties: 1001
+                  additionalProperties:
+                    type: string
+                    enum:
+                      - cluster-admin
+                      - edit
+                      - none
                 paused:
                   type: boolean
                   description: "If true, all Releases on this cluster are suspended. Default: false."

@@ -1097,7 +1097,10 @@ spec:
                         description: If true, it stays as it is until it is fixed, or until a user decides about it.
                       hasNewer:
                         type: boolean
-                        description: The source has changed it since it was held, and that has not ended the hold.
+                        description: It has had a commit since it was held, so production resumes only at a named revision.
+                      hasHotfix:
+                        type: boolean
+                        description: Only format 7 has written it.
                       lastGood:
                         type: string
                         description: The revision to which it can go back. If it is proven, that is one from before its last change.

@@ -2,6 +2,8 @@ import { admits, clusterAt, clusterKey, usesSharedCluster } from '../../api/clus
 import { storeKey } from '../../api/object.ts';
 import { areRivals, readSharedLogin } from '../../engine/source/sharedLogin.ts';
 import { type Check, warning } from './finding.ts';
+import { listsNamespace } from '../../api/namespaceList.ts';
+import { firstLines } from '../../api/text.ts';
 
 /** Faults of what an administrator shares with teams. */
 export const SHARING_CHECKS: Readonly<Record<string, Check>> = {
@@ -39,8 +41,36 @@ export const SHARING_CHECKS: Readonly<Record<string, Check>> = {
         [
           'if the team may use it:',
           `kubectl convoy cluster add ${name} -n ${namespace} --target-context CONTEXT --team ${team}`,
+          'That lets a deletion that waits go on. To remove the Release without its objects, set spec.deletionPolicy: Orphan.',
         ],
       );
     });
   },
+
+  'shared Clusters keep their teams apart': ({ clusters }) =>
+    clusters.flatMap(
+      ({ metadata: { name, namespace = '' }, spec: { grants, namespaces = [], kubeconfig } = {} }) => {
+        const add = `kubectl convoy cluster add ${name} -n ${namespace} --target-context CONTEXT`;
+        const why = 'each of them can read the Secrets of the others, and act as them';
+        const admins = Object.entries(grants ?? {}).flatMap(([team, grant]) =>
+          grant === 'cluster-admin' && team !== namespace && listsNamespace(namespaces, team) ? team : [],
+        );
+        if (admins.length > 1)
+          return warning(
+            `several teams are cluster-admin on Cluster ${name} in ${namespace}: ${firstLines(admins, 5).join(', ')}`,
+            ['for each team that needs only its own namespace:', `${add} --grant edit --team TEAM`],
+            why,
+          );
+        const isAdded =
+          kubeconfig?.secretRef?.key?.startsWith('token-') === true ||
+          kubeconfig?.identity?.serviceAccountName === `${name}-login`;
+        return grants === undefined && isAdded && namespaces.length > 1
+          ? warning(
+              `several teams may be cluster-admin on Cluster ${name} in ${namespace}`,
+              ['to record and print the grant of each team, without changing it:', add],
+              'an earlier version of cluster add gave its last --grant to all teams',
+            )
+          : [];
+      },
+    ),
 };

@@ -1,4 +1,5 @@
-import { type Grant, GRANTS, grantText } from '../../engine/installation/grants.ts';
+import { type Grant, GRANTS } from '../../api/cluster.ts';
+import { grantText } from '../../engine/installation/grants.ts';
 import type { Invocation } from '../cli/command.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { pad } from '../../client/text/text.ts';

@@ -3,13 +3,8 @@ import { setMaxListeners } from 'node:events';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { namespaceOfContext, type Session } from '../../client/session/session.ts';
-import {
-  type Grant,
-  grantObjects,
-  grantText,
-  memberGrants,
-  replacedBindings,
-} from '../../engine/installation/grants.ts';
+import type { Grant } from '../../api/cluster.ts';
+import { grantObjects, grantText, memberGrants, replacedBindings } from '../../engine/installation/grants.ts';
 import {
   DEFAULT_INSTALL_NAMESPACE,
   type InstallSettings,

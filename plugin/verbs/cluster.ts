@@ -24,10 +24,10 @@ export const CLUSTER_VERBS: readonly Verb[] = [
       'target-context': 'Context of the cluster to add (required)',
       server: 'Address at which the controller reaches the cluster (default: that of the context)',
       grant:
-        'What Releases may write there: cluster-admin, edit, none (default: as before, or you are asked)',
+        'What the Releases of --team, or else of --namespace, may write there: cluster-admin, edit, none (default: as before)',
       team: 'Another namespace whose Releases may use the Cluster; repeatable, adds to the list',
       force:
-        'Also change a Cluster that was written by hand or leads elsewhere, or if no controller is found',
+        'Also change a Cluster that was written by hand or leads elsewhere, restore the rights of its teams, or go on without a controller',
       timeout: 'Give up after this time (default 2m)',
     },
     examples: [

@@ -63,7 +63,7 @@ export async function ask(account: LoginAccount, question: Question): Promise<Re
   const json = jsonObjectIn(text);
   const find = (field: string): unknown =>
     field.startsWith('/') ? valueAt(json, field) : new RegExp(`<${field}>([^<]*)</`).exec(text)?.[1];
-  if (answer.status === 200)
+  if (answer.status === 200 || answer.status === 204)
     return {
       number: (field) => Number(find(field)),
       text: (field) => {
@@ -74,16 +74,52 @@ export async function ask(account: LoginAccount, question: Question): Promise<Re
     };
   const code = codeIn(find);
   const said = `status ${answer.status}${code === undefined ? '' : `, ${code}`}`;
-  if (
-    answer.status >= 500 ||
-    answer.status === 429 ||
-    /^(?:Throttling|IDPCommunicationError)/.test(code ?? '')
-  )
-    throw down(said);
+  if (answer.status >= 500 || answer.status === 429 || BUSY.test(code ?? '')) throw down(said);
+  // Vault has no codes.
+  const ofVault = find('/errors/0');
+  const reason = typeof ofVault === 'string' ? ofVault : (code ?? '');
+  const remedy = REMEDIES.find(([pattern]) => pattern.test(reason))?.[1];
+  const trust = `it must trust ${trustText(claims)}${needs === undefined ? '' : `, and ${needs}`}`;
   throw new LoginError(
-    `${service} refuses ${account.label} (${said}): it must trust ${trustText(claims)}${needs === undefined ? '' : `, and ${needs}`}`,
+    `${service} refuses ${account.label} (${said}): ${remedy?.replace('TRUST', () => trust) ?? trust}`,
+    {
+      isDenial:
+        [401, 403].includes(answer.status) ||
+        typeof ofVault === 'string' ||
+        [code, find('/error')].some((one) => DENIED.test(String(one))),
+    },
   );
 }
+
+/** Some services answer so with the status 400. */
+const BUSY = /Throttl|LimitExceeded|TooManyRequests|IDPCommunication/;
+const DENIED = /^(?:AccessDenied|invalid_grant|invalid_client|invalid_target|unauthorized_client)/;
+
+/** By the code of a refusal, or the text of one from Vault. */
+const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [/^RegionDisabled/, 'activate STS for that region in the account settings of IAM'],
+  [
+    /^InvalidIdentityToken/,
+    'the account needs an OIDC provider in IAM that can read the keys of the issuer, and TRUST',
+  ],
+  [/^ExpiredToken|^AADSTS700024$/, 'the token had expired when it arrived: check the clock of this cluster'],
+  [
+    /^AADSTS700016$/,
+    'the tenant has no application with this id: correct the annotation azure.workload.identity/client-id',
+  ],
+  [/^AADSTS90002$/, 'that tenant does not exist: correct the annotation azure.workload.identity/tenant-id'],
+  [
+    /could not be found|invalid role name/,
+    'it has no such role: correct sops.vault-role, or create the role',
+  ],
+  [/invalid audience/, 'the role has another audience: TRUST'],
+  [/invalid subject|not authorized/, 'the role is bound to another ServiceAccount: TRUST'],
+  [
+    /verifying token|signature|fetching keys/,
+    'it cannot verify the token: let it read the keys of the issuer; TRUST',
+  ],
+  [/^permission denied|missing client token/, 'check sops.vault-mount and sops.vault-namespace; TRUST'],
+];
 
 /** The rest of an answer may quote the token. */
 function codeIn(find: (field: string) => unknown): string | undefined {
@@ -92,6 +128,7 @@ function codeIn(find: (field: string) => unknown): string | undefined {
   return ['Code', '/__type', '/error/status', '/error', '/errors/0/code']
     .map(find)
     .filter((code) => typeof code === 'string')
+    .map((code) => code.slice(code.lastIndexOf('#') + 1))
     .find((code) => /^[A-Za-z_]{1,50}$/.test(code));
 }
 

@@ -6,36 +6,63 @@ import { SourceError } from '../../engine/source/fetched.ts';
 export class LoginError extends SourceError {
   /** Nobody has refused: a server is down. */
   readonly isOutage: boolean;
+  /** The refusal is clear, so a login that was issued before is not used any more. */
+  readonly isDenial: boolean;
 
-  constructor(message: string, { isOutage = false, cause }: { isOutage?: boolean; cause?: unknown } = {}) {
+  constructor(
+    message: string,
+    {
+      isOutage = false,
+      isDenial = !isOutage,
+      cause,
+    }: { isOutage?: boolean; isDenial?: boolean; cause?: unknown } = {},
+  ) {
     super(message, { retryable: true, cause });
     this.isOutage = isOutage;
+    this.isDenial = isDenial;
   }
 }
 
 export interface Issued<T> {
   value: T;
   lifeMs: number;
+  /** Ends a login that would outlive its use. It does not reject. */
+  revoke?: () => Promise<void>;
 }
 
 const RENEWED_AFTER = 4 / 5;
 const MAX_AGE_MS = 3_600_000;
-/** Between the starts of two exchanges. */
+/** Between the end of an exchange and the start of the next. */
 const PAUSE_MS = 10_000;
+/** A login that ends this soon could end while it is on its way. */
+const MARGIN_MS = 10_000;
 
-interface Kept {
-  value: unknown;
+interface Kept extends Pick<Issued<unknown>, 'value' | 'revoke'> {
   renewAtMs: number;
   endMs: number;
 }
 
 interface State {
   kept?: Kept | undefined;
-  /** The last exchange, which may have ended or failed. */
-  last?: { startedMs: number; result: Promise<unknown>; isRunning: boolean };
+  /** The last exchange, which may have failed. It has no end while it runs. */
+  last?: { result: Promise<unknown>; endedMs?: number };
+  /** The calls of `use` that have not ended. */
+  uses: Set<Promise<unknown>>;
 }
 
-const states = new LRUCache<string, State>({ max: 10_000, ttl: 2 * MAX_AGE_MS, updateAgeOnGet: true });
+const states = new LRUCache<string, State>({
+  max: 10_000,
+  ttl: 2 * MAX_AGE_MS,
+  updateAgeOnGet: true,
+  ttlAutopurge: true,
+  dispose: (state) => keep(state, undefined),
+});
+
+function keep(state: State, next: Kept | undefined): void {
+  const { revoke } = state.kept ?? {};
+  state.kept = next;
+  if (revoke !== undefined) void Promise.allSettled(state.uses).then(revoke);
+}
 
 /** The login of one account at one destination. All with the same key share their exchanges. */
 export class Login<T> {
@@ -48,23 +75,26 @@ export class Login<T> {
     this.#exchange = exchange;
   }
 
-  /** @throws LoginError */
+  /** A login that is still valid is returned at once, and renewed in the background. @throws LoginError */
   async get(): Promise<T> {
     const { kept } = this.#state;
-    return kept !== undefined && Date.now() < kept.renewAtMs ? (kept.value as T) : await this.renew();
+    if (kept === undefined || Date.now() >= kept.endMs - MARGIN_MS) return await this.renew();
+    // If that drops the login, the next call gets its error.
+    if (Date.now() >= kept.renewAtMs) void Promise.allSettled([this.renew()]);
+    return kept.value as T;
   }
 
-  /** Call it after a rejection. @returns the same login if it is too early for another @throws LoginError */
+  /** Call it after a rejection. @returns the same login if it is too early for another, or if no other is issued now @throws LoginError */
   async renew(): Promise<T> {
     const state = this.#state;
     const { last } = state;
-    if (last !== undefined && (last.isRunning || Math.abs(Date.now() - last.startedMs) < PAUSE_MS))
+    if (last !== undefined && Math.abs(Date.now() - (last.endedMs ?? Date.now())) < PAUSE_MS)
       return (await last.result) as T;
-    const startedMs = Date.now();
-    const result = this.#run(state, startedMs).finally(() => (running.isRunning = false));
-    const running = { startedMs, result, isRunning: true };
+    const running: NonNullable<State['last']> = {
+      result: this.#run(state).finally(() => (running.endedMs = Date.now())),
+    };
     state.last = running;
-    return await result;
+    return (await running.result) as T;
   }
 
   /** Works with the login, and once more with a new one if that is rejected. */
@@ -72,33 +102,43 @@ export class Login<T> {
     work: (login: T) => Promise<Result>,
     isRejection: (error: unknown) => boolean,
   ): Promise<Result> {
-    const first = await this.get();
-    try {
-      return await work(first);
-    } catch (error) {
-      const next = isRejection(error) ? await this.renew() : first;
-      if (next === first) throw error;
-      return await work(next);
-    }
+    const twice = async (): Promise<Result> => {
+      const first = await this.get();
+      try {
+        return await work(first);
+      } catch (error) {
+        const next = isRejection(error) ? await this.renew() : first;
+        if (next === first) throw error;
+        return await work(next);
+      }
+    };
+    const { uses } = this.#state;
+    const result = twice();
+    uses.add(result);
+    return await result.finally(() => uses.delete(result));
   }
 
-  async #run(state: State, startedMs: number): Promise<T> {
+  async #run(state: State): Promise<T> {
+    const startedMs = Date.now();
     try {
-      const { value, lifeMs } = await this.#exchange();
-      const renewAtMs = startedMs + Math.min(lifeMs * RENEWED_AFTER, MAX_AGE_MS);
-      state.kept = { value, renewAtMs, endMs: startedMs + lifeMs };
-      return value;
+      const { lifeMs, ...issued } = await this.#exchange();
+      keep(state, {
+        ...issued,
+        renewAtMs: startedMs + Math.min(lifeMs * RENEWED_AFTER, MAX_AGE_MS),
+        endMs: startedMs + lifeMs,
+      });
+      return issued.value;
     } catch (error) {
       const { kept } = state;
-      if (error instanceof LoginError && error.isOutage && kept !== undefined && Date.now() < kept.endMs)
-        return kept.value as T;
-      state.kept = undefined;
+      const isDenial = error instanceof LoginError && error.isDenial;
+      if (!isDenial && kept !== undefined && Date.now() < kept.endMs) return kept.value as T;
+      keep(state, undefined);
       throw error;
     }
   }
 
   get #state(): State {
-    const state = states.get(this.key) ?? {};
+    const state = states.get(this.key) ?? { uses: new Set() };
     states.set(this.key, state);
     return state;
   }

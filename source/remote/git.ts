@@ -15,7 +15,7 @@ import {
   type SourceSecret,
 } from './credentials.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
-import { below } from '../../engine/source/below.ts';
+import { belowGit } from '../../engine/source/below.ts';
 import { ADD_A_LOGIN, tlsRemedy } from './refusals.ts';
 import { sshVariables } from './ssh.ts';
 import { Tunnel } from '../../runtime/web/tunnel.ts';
@@ -74,31 +74,34 @@ export function gitRemote(source: GitSource, secret: SourceSecret | undefined, t
   if (server === null) throw new SourceError('spec.source.git.url is not a valid URL: correct it');
   const signing = trust && { trust };
   const { sharedFor } = secret ?? {};
-  const [address = url, other] = sharedFor === undefined ? [] : addressesBelow(sharedFor, url);
+  const address = (sharedFor && belowGit(sharedFor, url)) ?? url;
   return {
     id: JSON.stringify(['git', url, branch, tag, semver, commit, credentials, trust]),
     label: url,
     fetch: async (options) => {
       const login =
         credentials.appKey === undefined ? credentials : await appLogin(server, credentials, options);
-      const from = (one: string): Promise<RemoteContent> => {
+      const from = async (one: string, hops: number): Promise<RemoteContent> => {
         // With a user in the URL, git would ask for a password, although the header has the login.
         const plain = { ...source, url: one.replace(/^https:\/\/[^/@]*@/, 'https://'), server };
-        return new GitFetch(plain, login, { ...options, signing, isShared: sharedFor !== undefined }).run();
+        try {
+          return await new GitFetch(plain, login, {
+            ...options,
+            signing,
+            isShared: sharedFor !== undefined,
+          }).run();
+        } catch (error) {
+          if (!(error instanceof Redirected) || sharedFor === undefined || hops >= MAX_REDIRECTS) throw error;
+          const { movedTo } = await import('./gitRedirect.ts');
+          return await from(await movedTo(plain.url, { login, sharedFor }, options), hops + 1);
+        }
       };
-      return await from(address).catch((error: unknown) => {
-        if (!(error instanceof Redirected) || other === undefined) throw error;
-        return from(other);
-      });
+      return await from(address, 0);
     },
   };
 }
 
-/** Git would send a shared login wherever a redirect on the same host leads, so it follows none. But GitLab redirects to add `.git`. */
-function addressesBelow(sharedFor: string, url: string): string[] {
-  const withEnding = url.replace(/(?:\.git)?\/*$/, '.git');
-  return [...new Set([url, withEnding].flatMap((one) => below(sharedFor, one) ?? []))];
-}
+const MAX_REDIRECTS = 3;
 
 class Redirected extends SourceError {}
 
@@ -375,9 +378,7 @@ class GitFetch {
       'check the URL and the network';
     const failed = `${this.#source.url} cannot be fetched: ${firstLine(this.#redaction.apply(reported))}`;
     if (this.#options.isShared && /returned error: 30\d/.test(reported))
-      return new Redirected(
-        `${failed}: a shared login follows no redirect. If the repository was renamed, set the URL to its new address`,
-      );
+      return new Redirected(`${failed}: set the URL to the address that the repository has now`);
     if (DENIED.test(reported) && authorizationOf(this.#credentials) === undefined && isOfTls)
       return new LoginNeeded(`${failed}: ${ADD_A_LOGIN}`);
     return new SourceError(`${failed}: ${remedy}`);

@@ -8,6 +8,7 @@ import { MAX_BYTES } from '../../engine/sets/budget.ts';
 import { ExpansionError } from '../../engine/sets/errors.ts';
 import type { Latest } from '../../engine/sets/situation.ts';
 import type { DataObject, VariablesReference } from '../../engine/source/variables.ts';
+import { canonicalJson } from '../../engine/objects/canonical.ts';
 
 type Data = ReadonlyMap<string, DataObject['data']>;
 
@@ -33,9 +34,7 @@ export async function withPinnedConfigMaps(
       ...release,
       spec: { ...release.spec, content: pinnedIn(release.spec.content ?? {}, data) },
     };
-    const pins = JSON.stringify(
-      referencesIn(pinned).map((one) => one.pinned && Object.entries(one.pinned).sort()),
-    );
+    const pins = canonicalJson(referencesIn(pinned).map((one) => one.pinned ?? null));
     if (openIn(pinned).length === openIn(release).length) continue;
     if ((bytes += pins.length) > MAX_BYTES)
       throw new ExpansionError(

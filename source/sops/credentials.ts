@@ -4,7 +4,7 @@ import { jsonObjectIn } from '../../api/json.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { keyBlocksIn } from '../../engine/source/armor.ts';
-import type { Recipient } from '../../engine/source/fetched.ts';
+import { type Recipient, SourceError } from '../../engine/source/fetched.ts';
 import { parseYaml } from '../../engine/yaml/yaml.ts';
 
 export type Entries = Readonly<Record<string, string>>;
@@ -59,6 +59,13 @@ export function vaultAddresses(list = ''): string[] {
   return list
     .split(/[\s,]+/)
     .flatMap((one) => (/^https?:\/\/./.test(one) && URL.canParse(one) ? one.replace(/\/$/, '') : []));
+}
+
+/** @throws SourceError */
+export function vaultNamespaceIn(entries: Entries, from: string): string | undefined {
+  const namespace = entries['sops.vault-namespace']?.trim().replace(/^\/|\/$/g, '') ?? '';
+  if (namespace === '' || PLAIN_PATH.test(namespace)) return namespace || undefined;
+  throw new SourceError(`sops.vault-namespace in ${from} is not a path such as admin: correct it`);
 }
 
 /** A path with `..` or `?` would send the token to another function of Vault. */

@@ -7,7 +7,14 @@ import { type Recipient, SourceError } from '../../engine/source/fetched.ts';
 import { type LoginAccount, TOKEN_LIFE_MS } from '../identity/account.ts';
 import { type Issued, Login as Renewed } from '../identity/login.ts';
 import type { VaultRole } from '../identity/vault.ts';
-import { type Entries, isInVault, type Login, PLAIN_PATH, vaultAddresses } from './credentials.ts';
+import {
+  type Entries,
+  isInVault,
+  type Login,
+  PLAIN_PATH,
+  vaultAddresses,
+  vaultNamespaceIn,
+} from './credentials.ts';
 
 /** A key service that a ServiceAccount logs in to. */
 export interface KeyIdentity {
@@ -17,8 +24,7 @@ export interface KeyIdentity {
   /** The name of its recipients in a file. */
   kind: string;
   admits: (recipient: Recipient) => boolean;
-  /** @param first the first recipient that it admits */
-  loginFor: (first: Recipient) => Renewed<Login>;
+  loginFor: (recipient: Recipient) => Renewed<Login>;
 }
 
 const KINDS: Readonly<Record<Provider, [kind: string, entry: string]>> = {
@@ -38,11 +44,11 @@ export function keyIdentityOf(account: LoginAccount, entries: Entries, from: str
     );
   const service = (
     admits: KeyIdentity['admits'],
-    placeOf: (first: Recipient) => string,
+    placeOf: (recipient: Recipient) => string,
     exchange: (place: string) => Promise<Issued<Login>>,
   ): KeyIdentity => ({
     ...{ key, label, kind, admits },
-    loginFor: (first) => new Renewed(account, ['sops', placeOf(first)], () => exchange(placeOf(first))),
+    loginFor: (one) => new Renewed(account, ['sops', placeOf(one)], () => exchange(placeOf(one))),
   });
   const regionOf = ({ arn }: Recipient): string => regionOfKey(String(arn)) ?? '';
   if (provider === 'AWS')
@@ -82,12 +88,12 @@ function vaultRoleIn(entries: Entries, from: string): VaultRole {
     throw new SourceError(`${from} does not fit spec.content.decryption.sops.identity: ${VAULT_NEEDS}`);
   if (!PLAIN_PATH.test(mount))
     throw new SourceError(`sops.vault-mount in ${from} is not a path such as kubernetes: correct it`);
-  return { address, role, mount, ca: entries['ca.crt'] };
+  return { address, role, mount, namespace: vaultNamespaceIn(entries, from), ca: entries['ca.crt'] };
 }
 
 async function forVault(account: LoginAccount, role: VaultRole): Promise<Issued<Login>> {
-  const { value, lifeMs } = await (await import('../identity/vault.ts')).vaultToken(account, role);
-  return { value: { env: { VAULT_TOKEN: value } }, lifeMs };
+  const issued = await (await import('../identity/vault.ts')).vaultToken(account, role);
+  return { ...issued, value: { env: { VAULT_TOKEN: issued.value } } };
 }
 
 async function forAws(account: LoginAccount, region: string): Promise<Issued<Login>> {

@@ -16,7 +16,14 @@ import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { trustedCertificates } from '../../runtime/web/trust.ts';
 import { Tunnel } from '../../runtime/web/tunnel.ts';
 import { findProgram } from '../programs/find.ts';
-import { type Entries, isInVault, type Login, SERVICES, vaultAddresses } from './credentials.ts';
+import {
+  type Entries,
+  isInVault,
+  type Login,
+  SERVICES,
+  vaultAddresses,
+  vaultNamespaceIn,
+} from './credentials.ts';
 import type { KeyIdentity } from './identity.ts';
 import { runSops } from './program.ts';
 
@@ -41,21 +48,65 @@ export function unwrapWithSecret(envelope: Envelope, secret: KeySecret): Promise
     const logins = new Map(Object.entries(SERVICES).map(([kind, { login }]) => [kind, login(entries)]));
     if (secret.identities.length > 0)
       logins.set('age', { env: { SOPS_AGE_KEY: secret.identities.join('\n') } });
-    const first =
-      identity && envelope.groups.flatMap((group) => group[identity.kind] ?? []).find(identity.admits);
-    if (identity === undefined || first === undefined) return await unwrapWith(logins, envelope, secret);
-    // A refused identity must not keep a stored key from opening the file, nor the other way round.
-    const stored = await unwrapWith(logins, envelope, secret).catch((error: unknown) => {
-      if (!(error instanceof SourceError)) throw error;
-    });
-    if (stored !== undefined && 'key' in stored) return stored;
+    const attempts = apart(envelope, REMOTE).map((part) => () => unwrapWith(logins, part.envelope, secret));
+    if (identity === undefined) return await firstKey(attempts, () => lackOf(envelope, secret.from));
     const asAccount = { ...secret, lacks: `that ${identity.label} may decrypt with this key` };
-    return await identity.loginFor(first).use(
-      (login) =>
-        unwrapWith(logins.set(identity.kind, { ...login, admits: identity.admits }), envelope, asAccount),
-      (error) => error instanceof SourceError,
-    );
+    const ofIdentity = apart(envelope, [identity.kind]).flatMap(({ envelope: part, recipient }) => {
+      if (recipient === undefined || !identity.admits(recipient)) return [];
+      const open = (login: Login): Promise<Unwrapped> =>
+        unwrapWith(
+          new Map(logins).set(identity.kind, { ...login, admits: identity.admits }),
+          part,
+          asAccount,
+        );
+      return () => identity.loginFor(recipient).use(open, (error) => error instanceof SourceError);
+    });
+    return await firstKey([...attempts, ...ofIdentity], () => lackOf(envelope, secret.from));
   });
+}
+
+/** The kinds of keys that a server has, which may hang. */
+const REMOTE = Object.keys(SERVICES).filter((kind) => kind !== 'pgp');
+/** Each can take as long as a login and sops may. */
+const MAX_FAILURES = 6;
+
+/**
+ * The envelope without keys of these kinds, and then with each of them alone, so that each gets its own login and time limit. A key that is
+ * split needs its other groups whole.
+ */
+function apart(
+  envelope: Envelope,
+  kinds: readonly string[],
+): { envelope: Envelope; recipient?: Recipient }[] {
+  const { groups } = envelope;
+  const alone = groups.flatMap((group, index) =>
+    kinds.flatMap((kind) =>
+      (group[kind] ?? []).map((recipient) => ({
+        recipient,
+        envelope: { ...envelope, groups: groups.with(index, { [kind]: [recipient] }) },
+      })),
+    ),
+  );
+  return [{ envelope: { ...envelope, groups: groups.map((group) => omit(group, ...kinds)) } }, ...alone];
+}
+
+/** @throws SourceError with the reason of each attempt that has failed, if none opens the key */
+async function firstKey(
+  attempts: readonly (() => Promise<Unwrapped>)[],
+  lack: () => Unwrapped,
+): Promise<Unwrapped> {
+  const failures: string[] = [];
+  for (const attempt of attempts) {
+    try {
+      const result = await attempt();
+      if ('key' in result || result === NO_PROGRAM) return result;
+    } catch (error) {
+      if (!(error instanceof SourceError)) throw error;
+      if (failures.push(error.message) === MAX_FAILURES) break;
+    }
+  }
+  if (failures.length === 0) return lack();
+  throw new SourceError([...new Set(failures)].join('; '), { retryable: true });
 }
 
 async function unwrapWith(
@@ -66,7 +117,12 @@ async function unwrapWith(
   const usable = narrowed(envelope, (kind, one) => {
     const login = logins.get(kind);
     // A profile would replace the credentials of the Secret.
-    return login !== undefined && login.admits?.(one) !== false ? [omit(one, 'aws_profile')] : [];
+    if (login === undefined || login.admits?.(one) === false) return [];
+    return [
+      kind === 'hc_vault'
+        ? inNamespace(one, vaultNamespaceIn(secret.entries, secret.from))
+        : omit(one, 'aws_profile'),
+    ];
   });
   if (usable === undefined) return lackOf(envelope, secret.from);
   const program = await findProgram('sops');
@@ -77,6 +133,14 @@ async function unwrapWith(
     kindsIn(usable).flatMap((kind) => logins.get(kind) ?? []),
     secret,
   );
+}
+
+/** A file names the namespace in its path, unless it was encrypted with VAULT_NAMESPACE. */
+function inNamespace(recipient: Recipient, namespace: string | undefined): Recipient {
+  const path = String(recipient['engine_path']);
+  return namespace === undefined || path.startsWith(`${namespace}/`)
+    ? recipient
+    : { ...recipient, engine_path: `${namespace}/${path}` };
 }
 
 /** The user's token is only sent to the Vault in VAULT_ADDR, since somebody else may have written the file. */

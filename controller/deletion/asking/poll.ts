@@ -343,7 +343,7 @@ export class Poll {
   }
 
   #hasTarget(one: ReleaseOrSet): boolean {
-    return !isReleaseSet(one) && this.#run.services.others.targetOf(one) === this.#target;
+    return !isReleaseSet(one) && this.#run.services.others.sharesTarget(one, this.#run.release);
   }
 
   #mayMatter(child: KubeObject): boolean {

@@ -180,7 +180,7 @@ class Tally {
         ? creator
         : { ...creator, spec: { serviceAccountName: creator.spec.serviceAccountName } }
     ) as Release;
-    const hasTarget = isAtHome || others.targetOf(acting) === others.targetOf(release);
+    const hasTarget = isAtHome || others.sharesTarget(acting, release);
     // A parent or set without rights on that cluster can still make a Release beside this one.
     if (!hasTarget || (creator.kind === 'ReleaseSet' && isNear))
       return Promise.resolve(isNear || this.#poll.families.ancestorsOf(release).includes(creator));

@@ -3,20 +3,13 @@ import { PREFIX } from '../../../api/annotations.ts';
 import { DEFAULTS } from '../../../api/limits.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import { shortened } from '../../../api/ownership.ts';
-import { type Grant, grantObjects, replacedBindings } from '../../../engine/installation/grants.ts';
+import type { Grant } from '../../../api/cluster.ts';
+import { grantObjects, replacedBindings } from '../../../engine/installation/grants.ts';
 
 /** Not the namespace of the Releases: they could read the token there. */
 export const ACCOUNT_NAMESPACE = 'kube-system';
 /** On all objects of the target that belong to one Cluster alone. Its value is the name of the account. */
 export const ACCESS_LABEL = `${PREFIX}cluster-access`;
-/** On the account, so that a later run needs no `--grant`. */
-export const GRANT_NOTE = `${PREFIX}grant`;
-
-/** On the account: the namespaces of `--team`, which a later run keeps as long as the Cluster lists them. */
-export const TEAMS_NOTE = `${PREFIX}teams`;
-
-/** On the account: `--target-user`. */
-export const USER_NOTE = `${PREFIX}user`;
 
 const RBAC = 'rbac.authorization.k8s.io';
 const READS = ['get', 'list', 'watch'];
@@ -27,21 +20,16 @@ const BESIDES_VIEW = [
 ];
 const SETTINGS = { namespace: ACCOUNT_NAMESPACE, isNamespaced: false };
 
+export type Grants = ReadonlyMap<string, Grant>;
+
 /** The way of one Cluster into the target. */
 export interface Access {
   /** The ServiceAccount whose token the controller gets. */
   account: string;
-  /** The namespace of the Cluster and its Releases, on both clusters. */
-  namespace: string;
-  /** The other namespaces whose Releases use it. */
-  teams: readonly string[];
-  grant: Grant;
-  /** Those that an identity logs in as. They get the rights of `account`. The first is noted for the next run. */
+  /** By the namespaces whose Releases use it, that of the Cluster too. They have the same names on both clusters. */
+  grants: Grants;
+  /** Those that an identity logs in as. They get the rights of `account`. */
   users: readonly string[];
-}
-
-export function namespacesOf({ namespace, teams }: Pick<Access, 'namespace' | 'teams'>): string[] {
-  return [...new Set([namespace, ...teams])];
 }
 
 /**
@@ -55,8 +43,7 @@ export function accountName(namespace: string, namespaceUid: string, cluster: st
 
 /** The account of the controller. It may read, to watch health, and writes only as a ServiceAccount of the namespaces. */
 export function accountObjects(access: Access): KubeObject[] {
-  const { account, grant, teams, users } = access;
-  const [user] = users;
+  const { account, grants, users } = access;
   const metadata = { name: account, labels: { [ACCESS_LABEL]: account } };
   const apiVersion = `${RBAC}/v1`;
   const subjects = [
@@ -67,22 +54,15 @@ export function accountObjects(access: Access): KubeObject[] {
     subjects,
     roleRef: { apiGroup: RBAC, kind, name },
   });
-  const reads =
-    grant === 'cluster-admin' ? [{ apiGroups: ['*'], resources: ['*'], verbs: READS }] : BESIDES_VIEW;
+  const reads = [...grants.values()].includes('cluster-admin')
+    ? [{ apiGroups: ['*'], resources: ['*'], verbs: READS }]
+    : BESIDES_VIEW;
   const impersonates = { apiGroups: [''], resources: ['serviceaccounts'], verbs: ['impersonate'] };
   return [
     {
       apiVersion: 'v1',
       kind: 'ServiceAccount',
-      metadata: {
-        ...metadata,
-        namespace: ACCOUNT_NAMESPACE,
-        annotations: {
-          [GRANT_NOTE]: grant,
-          ...(teams.length > 0 && { [TEAMS_NOTE]: teams.join() }),
-          ...(user !== undefined && { [USER_NOTE]: user }),
-        },
-      },
+      metadata: { ...metadata, namespace: ACCOUNT_NAMESPACE },
     },
     { apiVersion, kind: 'ClusterRole', metadata, rules: reads },
     { apiVersion, kind: 'ClusterRoleBinding', metadata, ...bound('ClusterRole', account) },
@@ -92,7 +72,7 @@ export function accountObjects(access: Access): KubeObject[] {
       metadata: { ...metadata, name: `${account}-view` },
       ...bound('ClusterRole', 'view'),
     },
-    ...namespacesOf(access).flatMap((namespace) => [
+    ...[...grants.keys()].flatMap((namespace) => [
       { apiVersion, kind: 'Role', metadata: { ...metadata, namespace }, rules: [impersonates] },
       { apiVersion, kind: 'RoleBinding', metadata: { ...metadata, namespace }, ...bound('Role', account) },
     ]),
@@ -100,20 +80,25 @@ export function accountObjects(access: Access): KubeObject[] {
 }
 
 /** The ServiceAccount of the Releases and its rights, as `install` creates them. All Clusters of the namespace share them. */
-export function deployerObjects(access: Access): KubeObject[] {
-  const name = DEFAULTS.serviceAccountName;
-  const bindings = grantObjects(access.grant, namespacesOf(access), SETTINGS).filter(({ metadata }) =>
-    metadata.name.startsWith(`convoy-${name}`),
-  );
-  const accounts = namespacesOf(access).map((namespace) => ({
-    apiVersion: 'v1',
-    kind: 'ServiceAccount',
-    metadata: { name, namespace },
-  }));
-  return [...accounts, ...bindings];
+export function deployerObjects({ grants }: Access): KubeObject[] {
+  return [...grants].flatMap(([namespace, grant]) => [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: DEFAULTS.serviceAccountName, namespace } },
+    ...bindingsFor(namespace, grant),
+  ]);
 }
 
-/** The bindings that another grant would have given to the Releases. */
-export function otherGrants(access: Access): KubeObject[] {
-  return replacedBindings(access.grant, namespacesOf(access), SETTINGS);
+export function bindingsFor(namespace: string, grant: Grant): KubeObject[] {
+  return grantObjects(grant, [namespace], SETTINGS).filter(({ metadata }) =>
+    metadata.name.startsWith(`convoy-${DEFAULTS.serviceAccountName}`),
+  );
+}
+
+/** The bindings that other grants would have given to the Releases. */
+export function otherGrants({ grants }: Access): KubeObject[] {
+  return [...grants].flatMap(([namespace, grant]) => replacedBindings(grant, [namespace], SETTINGS));
+}
+
+/** One for each Cluster, so that a shared binding shows who still needs it. */
+export function managerOf(account: string): string {
+  return `kubectl-${account}`;
 }

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import type { Cluster } from '../../../api/cluster.ts';
-import { type Grant, GRANTS, grantText } from '../../../engine/installation/grants.ts';
+import { type Cluster, type Grant, GRANTS } from '../../../api/cluster.ts';
+import { grantText } from '../../../engine/installation/grants.ts';
 import { findLive } from '../../../kube/find.ts';
-import { NAMESPACES, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
-import { isForbidden, KubeError, unless } from '../../../kube/transport/errors.ts';
+import { NAMESPACES } from '../../../kube/resource.ts';
+import { KubeError } from '../../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../../cli/command.ts';
 import { explain } from '../../../client/base/explain.ts';
 import { interruptible } from '../../cli/live.ts';
@@ -19,15 +19,9 @@ import {
 } from '../../../client/session/session.ts';
 import { NEVER } from '../../../runtime/time/clock.ts';
 import { span } from '../../../client/text/span.ts';
-import {
-  type Access,
-  ACCOUNT_NAMESPACE,
-  accountName,
-  GRANT_NOTE,
-  namespacesOf,
-  TEAMS_NOTE,
-  USER_NOTE,
-} from './access.ts';
+import { type Access, ACCOUNT_NAMESPACE, accountName } from './access.ts';
+import { grantsAfter, namespacesIn, readPresent } from './grants.ts';
+import { count } from '../../../api/text.ts';
 import {
   checkTeams,
   labelsOf,
@@ -102,56 +96,57 @@ async function planOf(
   const isManaged = await seesController(session);
   const home = new Home(client, namespace, name);
   const before = await home.read();
-  const account = accountName(namespace, await uidOf(session, namespace), name);
-  const namespaces = [...new Set([...(before.cluster?.spec?.namespaces ?? []), ...flags.teams])];
-  // Whoever could add a namespace to the list must not get rights from the next run of an administrator.
-  const earlier = await onTarget(call, () => earlierAccess(there, account));
-  const teams = namespaces.filter((team) => flags.teams.includes(team) || earlier.teams.includes(team));
-  const served = namespacesOf({ namespace, teams });
-  const target = await onTarget(call, async () => {
-    await requireTargetRights(there, served);
-    return await uidOf(there, ACCOUNT_NAMESPACE);
-  });
-  requireUsable(home, before, { target, isManaged, force: flags.force });
   const noted = notesOf(before);
+  const origin = noted.origin ?? (await uidOf(session, namespace));
+  const account = accountName(namespace, origin, name);
+  const namespaces = [...new Set([...(before.cluster?.spec?.namespaces ?? []), ...flags.teams])];
+  const served = [...new Set([...namespacesIn(namespace, before.cluster), ...flags.teams])];
+  const { target, present } = await onTarget(call, async () => {
+    await requireTargetRights(there, served);
+    return {
+      target: await uidOf(there, ACCOUNT_NAMESPACE),
+      present: await readPresent(there.client, account, served),
+    };
+  });
+  const isKnown =
+    present.grants.has(namespace) || Object.hasOwn(before.cluster?.spec?.grants ?? {}, namespace);
+  const usable = { target, isManaged, force: flags.force };
+  if (!isKnown) requireUsable(home, before, { ...usable, unasked: [] });
+  const grant =
+    flags.grant ??
+    (isKnown ? undefined : await askedGrant(call, [...new Set([namespace, ...flags.teams])].join(', ')));
+  const { grants, unasked } = grantsAfter(before.cluster, present, { namespace, teams: flags.teams, grant });
+  requireUsable(home, before, { ...usable, unasked });
   const kept = noted.target === target && flags.server === undefined ? noted : undefined;
   const address = {
     server: flags.server ?? kept?.server,
     tlsServerName: flags.tlsServerName ?? kept?.tlsServerName,
   };
   requireHttps(address.server ?? there.server, `the server of the context ${flags.targetContext ?? ''}`);
-  const [newcomer] = flags.teams.filter((team) => !earlier.teams.includes(team));
-  if (newcomer !== undefined && flags.grant === undefined && earlier.grant === 'cluster-admin')
-    throw usageProblem(
-      `${newcomer} would get cluster-admin, which an earlier run has granted`,
-      'confirm that with --grant cluster-admin, or add the cluster under another NAME with --grant edit',
-    );
-  const grant = flags.grant ?? earlier.grant ?? (await askedGrant(call, served.join(', ')));
-  const kubeconfig = noted.target === target ? before.cluster?.spec?.kubeconfig : undefined;
+  const earlierUser = present.user ?? noted.user;
   const login = loginOf(flags, {
     account: home.accountAt.name,
     there,
     server: address.server,
-    earlier: { kubeconfig, user: earlier.user },
+    earlier: {
+      kubeconfig: before.cluster?.spec?.kubeconfig,
+      user: earlierUser,
+      isSameTarget: noted.target === target,
+    },
   });
-  const trust = login === undefined ? [] : await trustLines(session, login, before.account);
+  const trust = login === undefined ? [] : await trustLines({ session, there }, login, before.account);
+  const key = `token-${randomBytes(4).toString('hex')}`;
   // The earlier user keeps its rights until the controller has connected in the new way.
-  const entry = { login, key: `token-${randomBytes(4).toString('hex')}`, target, labels, namespaces };
+  const users = [...new Set([present.user ?? [], login?.user ?? []].flat())];
   return {
     home,
     before,
     there,
     address,
-    entry,
+    entry: { login, key, target, origin, labels, namespaces, grants },
     trust,
-    earlierUser: earlier.user,
-    access: {
-      account,
-      namespace,
-      teams,
-      grant,
-      users: [...new Set([earlier.user ?? [], login?.user ?? []].flat())],
-    },
+    earlierUser: present.user,
+    access: { account, grants, users },
   };
 }
 
@@ -177,7 +172,7 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
             `Warning: Releases keep the rights of ${binding}: another Cluster or tool has granted them.\n`,
           );
         await target.untilAllowed(note);
-        return `Releases may ${grantText(access.grant, namespacesOf(access).join(', '))}`;
+        return `for the Releases of ${count(access.grants.size, 'namespace')}`;
       }),
     );
     let text = '';
@@ -258,22 +253,6 @@ async function uidOf({ client }: Session, namespace: string): Promise<string> {
   });
 }
 
-/** What an earlier run has noted. A missing right is reported later, with the others. */
-async function earlierAccess(
-  { client }: Session,
-  name: string,
-): Promise<{ grant: Grant | undefined; teams: string[]; user: string | undefined }> {
-  const account = await findLive(client, SERVICE_ACCOUNTS, { namespace: ACCOUNT_NAMESPACE, name }).catch(
-    unless(isForbidden),
-  );
-  const notes = account?.metadata.annotations ?? {};
-  return {
-    grant: GRANTS.find((grant) => grant === notes[GRANT_NOTE]),
-    user: notes[USER_NOTE],
-    teams: notes[TEAMS_NOTE]?.split(',') ?? [],
-  };
-}
-
 async function askedGrant(call: Invocation, namespace: string): Promise<Grant> {
   if (call.io.stdout.isTTY) return await askGrant(call, namespace);
   throw usageProblem(
@@ -290,14 +269,22 @@ function tooLate({ at }: Home, timeoutMs: number): CliProblem {
   });
 }
 
-function closingText({ home: { at }, before, access }: Plan): string {
+function closingText({ home: { at }, before, access: { grants } }: Plan): string {
+  const teams = [...grants.keys()].filter((one) => one !== at.namespace);
+  const lacking = [...grants].flatMap(([one, grant]) => (grant === 'none' ? one : []));
+  const byHand = namespacesIn(at.namespace, before.cluster).filter((one) => !grants.has(one));
+  const width = Math.max(...[...grants.keys(), ...byHand].map(({ length }) => length)) + 3;
   const lines = [
+    ...[...grants].map(
+      ([one, grant]) => `${one.padEnd(width)}${grant.padEnd(16)}may ${grantText(grant, one)}`,
+    ),
+    ...byHand.map((one) => `${one.padEnd(width)}${'-'.padEnd(16)}keeps the rights that it was given by hand`),
+    '',
     `Cluster ${at.name} is ready. To apply a Release in ${at.namespace} there, give it spec.clusterRef: {name: ${at.name}}`,
-    access.teams.length > 0 &&
-      `For a Release in ${access.teams.join(', ')}: spec.clusterRef: {name: ${at.name}, namespace: ${at.namespace}}`,
+    teams.length > 0 &&
+      `For a Release in ${teams.join(', ')}: spec.clusterRef: {name: ${at.name}, namespace: ${at.namespace}}`,
     before.cluster?.spec?.paused === true && 'It is paused: nothing is applied until you remove spec.paused.',
-    access.grant === 'none' &&
-      `First grant rights to the ServiceAccount deployer in ${namespacesOf(access).join(', ')} there.`,
+    lacking.length > 0 && `First grant rights to the ServiceAccount deployer in ${lacking.join(', ')} there.`,
   ];
   return `\n${lines.filter((line) => line !== false).join('\n')}\n`;
 }

@@ -97,7 +97,12 @@ export async function seesController(session: Session): Promise<boolean> {
 export function requireUsable(
   { at, secretAt, accountAt }: Pick<Home, 'at' | 'secretAt' | 'accountAt'>,
   before: Registered,
-  { target, isManaged, force }: { target: string; isManaged: boolean; force: boolean },
+  {
+    target,
+    isManaged,
+    unasked,
+    force,
+  }: { target: string; isManaged: boolean; unasked: readonly string[]; force: boolean },
 ): void {
   const { cluster, secret } = before;
   const noted = notesOf(before).target;
@@ -130,10 +135,15 @@ export function requireUsable(
     !isManaged && `no controller was found for ${at.namespace}; to install one: kubectl convoy install`,
     cluster !== undefined && !isOurs && 'it exists, and this command has not created it',
     isOurs && noted !== target && `${moves} to another cluster; its Releases would move`,
+    ...unasked,
   ].filter((doubt) => doubt !== false);
   if (doubts.length > 0 && !force)
     throw new CliProblem(what, {
       why: doubts,
-      hints: ['check NAME, --context and --target-context', 'to add it nevertheless: add --force'],
+      hints: [
+        'check NAME, --context and --target-context',
+        ...(unasked.length === 0 ? [] : ['to give a team another grant: add --team and --grant']),
+        'to add it nevertheless: add --force',
+      ],
     });
 }

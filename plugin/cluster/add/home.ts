@@ -14,6 +14,7 @@ import { type Login, loginObjects } from './identity.ts';
 import { CliProblem } from '../../../client/base/problem.ts';
 import type { Note } from '../../install/steps.ts';
 import type { Address } from './kubeconfig.ts';
+import type { Grants } from './access.ts';
 
 /** Annotations of the Secret, or of the ServiceAccount of an identity. The first is the UID of the namespace kube-system of the target, which identifies a cluster. */
 const NOTES = {
@@ -21,6 +22,9 @@ const NOTES = {
   server: `${PREFIX}server`,
   tlsServerName: `${PREFIX}tls-server-name`,
   run: `${PREFIX}run`,
+  /** The UID that the namespace of the Cluster had at first. It names the account on the target, also after a restore. */
+  origin: `${PREFIX}origin`,
+  user: `${PREFIX}user`,
 } as const;
 const fieldManager = 'kubectl-convoy-cluster';
 const POLL_MS = 200;
@@ -36,11 +40,17 @@ export interface Registered {
 }
 
 /** What an earlier run has noted. */
-export function notesOf({ cluster, secret, account }: Registered): Address & { target: string | undefined } {
+export function notesOf({
+  cluster,
+  secret,
+  account,
+}: Registered): Address & Record<'target' | 'origin' | 'user', string | undefined> {
   const notes =
     (cluster?.spec?.kubeconfig?.identity === undefined ? secret : account)?.metadata.annotations ?? {};
   return {
     target: notes[NOTES.target],
+    origin: notes[NOTES.origin],
+    user: notes[NOTES.user],
     server: notes[NOTES.server],
     tlsServerName: notes[NOTES.tlsServerName],
   };
@@ -51,9 +61,11 @@ export interface Entry {
   key: string;
   text: string;
   target: string;
+  origin: string;
   labels: Record<string, string>;
   /** For `spec.namespaces`. */
   namespaces: string[];
+  grants: Grants;
   /** Replaces the Secret. */
   login: Login | undefined;
 }
@@ -89,8 +101,12 @@ export class Home {
   async register(before: Registered, entry: Entry, { dryRun }: { dryRun: boolean }): Promise<Cluster> {
     const options = { fieldManager, dryRun };
     const kubeconfig = await this.#store(before, entry, options);
-    const { namespaces, labels } = entry;
-    const spec = { kubeconfig, ...(namespaces.length > 0 && { namespaces }) };
+    const { namespaces, grants, labels } = entry;
+    const spec = {
+      kubeconfig,
+      grants: Object.fromEntries(grants),
+      ...(namespaces.length > 0 && { namespaces }),
+    };
     const cluster: Cluster = {
       apiVersion: API_VERSION,
       kind: 'Cluster',
@@ -100,8 +116,8 @@ export class Home {
     const written = await (before.cluster === undefined
       ? this.#client.create(RESOURCES.Cluster, cluster, options)
       : this.#point(before.cluster, spec, dryRun));
-    if (namespaces.length === 0 || written.spec?.namespaces !== undefined) return written;
-    throw new CliProblem('this installation of Convoy is too old for --team', {
+    if (written.spec?.grants !== undefined) return written;
+    throw new CliProblem('this installation of Convoy is older than this command', {
       hints: ['upgrade it first: kubectl convoy upgrade'],
     });
   }
@@ -112,11 +128,12 @@ export class Home {
     entry: Entry,
     options: { fieldManager: string; dryRun: boolean },
   ): Promise<Kubeconfig> {
-    const annotations = { [NOTES.target]: entry.target };
+    const annotations = { [NOTES.target]: entry.target, [NOTES.origin]: entry.origin };
     if (entry.login !== undefined) {
       for (const object of loginObjects(this.accountAt, {
         ...annotations,
         [NOTES.run]: entry.key,
+        [NOTES.user]: entry.login.user,
         ...(entry.login.isOwnAddress && { [NOTES.server]: entry.login.kubeconfig.server }),
       }))
         await this.#client.apply(resourceOf(object), object, { ...options, force: true });
@@ -133,7 +150,7 @@ export class Home {
     return { secretRef: { name: this.secretAt.name, key: entry.key } };
   }
 
-  /** Makes the Cluster use the kubeconfig that it had before, and removes the new one. */
+  /** Makes the Cluster use the kubeconfig that it had before, and removes the new one. Its grants stay, as on the target. */
   async restore(
     registered: Cluster,
     before: Cluster,
@@ -171,9 +188,14 @@ export class Home {
   }
 
   /** Sets the labels, notes what has worked, and removes the earlier kubeconfigs. */
-  async settle(before: Registered, { target, labels, login }: Entry, address: Address): Promise<void> {
+  async settle(
+    before: Registered,
+    { target, origin, labels, login }: Entry,
+    address: Address,
+  ): Promise<void> {
     const annotations = {
       [NOTES.target]: target,
+      [NOTES.origin]: origin,
       [NOTES.server]: address.server ?? null,
       [NOTES.tlsServerName]: address.tlsServerName ?? null,
     };

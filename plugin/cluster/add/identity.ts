@@ -1,14 +1,14 @@
 // `cluster add --identity`: the Cluster gets a ServiceAccount in place of a token (docs/reference/identity.md, "Clusters").
 import type { Kubeconfig } from '../../../api/cluster.ts';
 import type { KubeObject } from '../../../api/object.ts';
-import { usageProblem } from '../../../client/base/problem.ts';
+import { CliProblem, usageProblem } from '../../../client/base/problem.ts';
 import type { Session } from '../../../client/session/session.ts';
 import { printable } from '../../../client/text/text.ts';
 import { problemOfServer } from '../../../engine/identity/hosts.ts';
 import { ANNOTATIONS, claimsFor } from '../../../engine/identity/trust.ts';
 import { defined } from '../../../engine/objects/value.ts';
 import { issuerOf } from '../../../kube/issuer.ts';
-import { isForbidden, unless } from '../../../kube/transport/errors.ts';
+import { isForbidden, isNotFound, unless } from '../../../kube/transport/errors.ts';
 import type { Flags } from '../../cli/flags.ts';
 import { certificatesIn } from './kubeconfig.ts';
 import { shellWord } from '../../../api/text.ts';
@@ -27,8 +27,8 @@ interface Given {
   there: Session;
   /** Of `--server`, now or earlier. */
   server: string | undefined;
-  /** Of an earlier run for the same target. */
-  earlier: { kubeconfig: Kubeconfig | undefined; user: string | undefined };
+  /** Of an earlier run. The target may have been rebuilt since, at another address. */
+  earlier: { kubeconfig: Kubeconfig | undefined; user: string | undefined; isSameTarget: boolean };
 }
 
 const FLAG_OF: readonly [field: string, flag: string][] = [
@@ -52,12 +52,12 @@ export function loginOf(flags: Flags, { account, there, server, earlier }: Given
   const user = flags.targetUser ?? same?.user;
   if (user === undefined || user === '')
     throw usageProblem(
-      '--identity requires --target-user',
+      `${flags.identity === undefined ? 'the identity of this Cluster' : '--identity'} requires --target-user`,
       'name the user that the target knows this login as (docs/reference/identity.md)',
     );
   const authorities = provider === 'Google' ? [] : certificatesIn(there.config.caPem ?? '');
   const kubeconfig = {
-    server: server ?? same?.kubeconfig?.server ?? there.server,
+    server: server ?? (same?.isSameTarget === true ? same.kubeconfig?.server : undefined) ?? there.server,
     ...(authorities.length > 0 && {
       certificateAuthorityData: Buffer.from(`${authorities.join('\n')}\n`).toString('base64'),
     }),
@@ -95,19 +95,32 @@ export function loginObjects(
   ];
 }
 
-/** What the target or its cloud has to trust, and the annotations that the ServiceAccount still lacks. */
+/** What the target or its cloud has to trust, and the annotations that the ServiceAccount still lacks. @throws CliProblem if it cannot */
 export async function trustLines(
-  { transport, namespace }: Session,
+  { session, there }: Record<'session' | 'there', Session>,
   { kubeconfig, user }: Login,
   live: KubeObject | undefined,
 ): Promise<string[]> {
+  const { namespace } = session;
   const {
     server,
     identity: { provider, serviceAccountName: name },
   } = kubeconfig;
-  const issuer =
-    (await issuerOf(transport).catch(unless(isForbidden))) ??
-    'that of /.well-known/openid-configuration, which you may not read';
+  const read = ({ transport }: Session): Promise<string | undefined> =>
+    issuerOf(transport).catch(unless(isForbidden, isNotFound));
+  const own = await read(session);
+  if (provider === 'Kubernetes' && own !== undefined && own === (await read(there)))
+    throw new CliProblem(
+      `--identity Kubernetes cannot be used, since both clusters have the issuer ${printable(own)}`,
+      {
+        why: ['an API server does not start if its authentication config names its own issuer'],
+        hints: [
+          'give one of them another --service-account-issuer first (docs/guides/identity-kubernetes.md)',
+          'or store a token: --identity none',
+        ],
+      },
+    );
+  const issuer = own ?? 'that of /.well-known/openid-configuration, which you may not read';
   const { subject, audience } = claimsFor(provider, { issuer, namespace, name, server });
   const lacking = ANNOTATIONS[provider].filter(
     (one) => one.isOptional !== true && live?.metadata.annotations?.[one.name] === undefined,

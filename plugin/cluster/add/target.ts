@@ -15,7 +15,7 @@ import {
   ACCOUNT_NAMESPACE,
   accountObjects,
   deployerObjects,
-  namespacesOf,
+  managerOf,
   otherGrants,
 } from './access.ts';
 import type { Issued } from './kubeconfig.ts';
@@ -27,20 +27,19 @@ export class Target {
   readonly #client: KubeClient;
   readonly #access: Access;
   readonly #signal: AbortSignal;
-  /** One for each Cluster, so that a shared binding shows who still needs it. */
   readonly #manager: string;
 
   constructor(client: KubeClient, access: Access, signal: AbortSignal) {
     this.#client = client;
     this.#access = access;
     this.#signal = signal;
-    this.#manager = `kubectl-${access.account}`;
+    this.#manager = managerOf(access.account);
   }
 
   /** Creates the namespaces, the accounts and their rights. @throws Refused */
   async grant({ dryRun }: { dryRun: boolean }): Promise<void> {
     const created = new Set<string | undefined>();
-    for (const name of namespacesOf(this.#access)) {
+    for (const name of this.#access.grants.keys()) {
       if ((await findLive(this.#client, NAMESPACES, { name })) !== undefined) continue;
       await this.#apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, dryRun);
       created.add(name);
@@ -72,12 +71,12 @@ export class Target {
 
   /** Waits until the rights have effect, which takes a moment with several API servers. */
   async untilAllowed(note: Note): Promise<void> {
-    const { account, grant } = this.#access;
+    const { account, grants } = this.#access;
     const name = DEFAULTS.serviceAccountName;
     const controller = this.#access.users.at(-1) ?? `system:serviceaccount:${ACCOUNT_NAMESPACE}:${account}`;
     const needs = [
       { user: controller, verb: 'watch', resource: 'serviceaccounts' },
-      ...namespacesOf(this.#access).flatMap((namespace) => [
+      ...[...grants].flatMap(([namespace, grant]) => [
         { user: controller, verb: 'impersonate', resource: 'serviceaccounts', namespace, name },
         ...(grant === 'none'
           ? []

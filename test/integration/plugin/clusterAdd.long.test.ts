@@ -14,6 +14,8 @@ import { createNamespace, useControlPlane, useOwnCluster } from '../../controlpl
 import { configMapYaml, createRelease, patchRelease, waitForReady } from '../../support/releases.ts';
 import { useOwnController } from '../../support/useController.ts';
 import { type Answer, useConvoy } from './plugin.ts';
+import { chanceOf } from '../../helm/chance.ts';
+import { SEED } from '../../support/size.ts';
 
 const home = useOwnCluster({ kwok: false });
 const target = useControlPlane({ kwok: false });
@@ -234,6 +236,7 @@ test.each([
   ['prod --grant edit --context prod --target-context home', 1, /Convoy is not installed/],
   ['Prod --grant edit', 1, /Invalid value: "Prod/],
   ['prod', 2, /requires --grant/],
+  ['prod --grant edit --identity Kubernetes --target-user a', 1, /both clusters have the issuer/],
   ['prod --grant edit --label tier', 2, /KEY=VALUE/],
   ['prod --grant edit --server http://127.0.0.1:1', 2, /must be an https address/],
 ])('cluster add %s changes nothing', async (line, code, message) => {
@@ -246,3 +249,102 @@ test.each([
   expect(await namesAt('/api/v1/namespaces/kube-system/serviceaccounts', namespace)).toEqual([]);
   expect((await home.api.must('GET', `/api/v1/namespaces/${namespace}/secrets`))['items']).toEqual([]);
 });
+
+/** What the API server lets the Releases of a namespace do, and whether the token of the Cluster may act as them. */
+async function grantOf(team: string, { text }: { text: string }): Promise<string> {
+  const claims = Buffer.from(/eyJ[\w-]*\.([\w-]+)\./.exec(text)?.[1] ?? '', 'base64url').toString();
+  const may = async (user: string, verb: string, resource: string, namespace: string) => {
+    const spec = { user, resourceAttributes: { verb, resource, namespace } };
+    const { status } = await target().api.must('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', {
+      spec,
+    });
+    return (status as { allowed: boolean }).allowed;
+  };
+  if (!(await may((JSON.parse(claims) as { sub: string }).sub, 'impersonate', 'serviceaccounts', team)))
+    return 'no way in';
+  const deployer = `system:serviceaccount:${team}:deployer`;
+  if (await may(deployer, 'get', 'secrets', 'kube-system')) return 'cluster-admin';
+  return (await may(deployer, 'patch', 'secrets', team)) ? 'edit' : 'none';
+}
+
+async function rebuildTarget(namespaces: readonly string[]): Promise<void> {
+  const kinds = 'serviceaccounts,secrets,roles,rolebindings,clusterroles,clusterrolebindings';
+  const [account = ''] = await namesAt('/api/v1/namespaces/kube-system/serviceaccounts', namespaces[0] ?? '');
+  await target().kubectl('delete', kinds, '-A', '-l', `convoy.kumodo.io/cluster-access=${account}`);
+  for (const name of namespaces) {
+    const made = [
+      'serviceaccount/deployer',
+      'rolebinding/convoy-deployer',
+      `clusterrolebinding/convoy-deployer-${name}`,
+    ];
+    await target().kubectl('delete', '-n', name, '--ignore-not-found', ...made);
+  }
+}
+
+/** As from a backup: each object gets another UID. */
+async function restoreHome(namespace: string): Promise<void> {
+  const paths = [`/api/v1/namespaces/${namespace}/secrets`, resourcePath(RESOURCES.Cluster, namespace)];
+  const saved = await Promise.all(
+    ['prod-kubeconfig', 'prod'].map((name, at) => home.api.must('GET', `${paths[at]}/${name}`)),
+  );
+  await home.kubectl('delete', 'namespace', namespace);
+  await home.kubectl('create', 'namespace', namespace);
+  for (const [at, { metadata, status: _, ...rest }] of saved.entries())
+    await home.api.must('POST', paths[at] ?? '', {
+      ...rest,
+      metadata: { name: metadata.name, annotations: metadata['annotations'] },
+    });
+}
+
+test(
+  `Each team may do exactly what was last granted to it (CONVOY_TEST_SEED=${SEED})`,
+  { timeout: 600_000 },
+  async () => {
+    const chance = chanceOf(SEED);
+    const namespace = await createNamespace(home.api);
+    const teams = ['shop', 'mail', 'search'].map((name) => `${name}-of-${namespace}`);
+    await added(namespace, 'prod --grant edit');
+    const granted: Record<string, string> = { [namespace]: 'edit' };
+    const steps: string[] = [];
+    for (let run = 0; run < 20; run += 1) {
+      const event =
+        run % 7 === 4
+          ? 'restore'
+          : run % 7 === 6
+            ? 'rebuild'
+            : chance.one(['', '', '', '', '', '', 'restore', 'rebuild']);
+      if (event === 'restore') await restoreHome(namespace);
+      if (event === 'rebuild') await rebuildTarget([namespace, ...teams]);
+      const named = teams.filter(() => chance.is(0.35));
+      const grant = chance.one(
+        named.length === 0 ? ['cluster-admin', 'edit', 'none', ''] : ['cluster-admin', 'edit', 'none'],
+      );
+      const line = [
+        'prod',
+        ...(grant === '' ? [] : ['--grant', grant]),
+        ...named.map((team) => `--team ${team}`),
+      ].join(' ');
+      steps.push(`${event} ${line}`);
+      const before = await stored(namespace);
+      const first = await add(namespace, line);
+      if (first.code !== 0) {
+        expect([event, first.stderr, await stored(namespace)], steps.join('\n')).toEqual([
+          'rebuild',
+          expect.stringContaining('--force'),
+          before,
+        ]);
+        await added(namespace, `${line} --force`);
+      }
+      for (const team of grant === '' ? [] : named.length === 0 ? [namespace] : named) granted[team] = grant;
+      const login = await stored(namespace);
+      const found = async () =>
+        Object.fromEntries(
+          await Promise.all(
+            Object.keys(granted).map(async (team) => [team, await grantOf(team, login)] as const),
+          ),
+        );
+      await expect.poll(found, { message: steps.join('\n') }).toEqual(granted);
+      expect(await tokensOf(namespace), steps.join('\n')).toHaveLength(1);
+    }
+  },
+);

@@ -29,7 +29,7 @@ describe('validate', () => {
       'an unknown field',
       convoyObject('Cluster', { qqq: 1 }),
       'spec.qqq',
-      'unknown field; allowed fields are kubeconfig, namespaces, paused',
+      'unknown field; allowed fields are kubeconfig, namespaces, grants, paused',
     ],
     [
       'a misspelled metadata field',

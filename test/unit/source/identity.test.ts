@@ -3,6 +3,7 @@ import { reviewObject } from '../../../engine/admission/reviewObject.ts';
 import { problemOfRegistry } from '../../../engine/identity/hosts.ts';
 import { Login, LoginError } from '../../../source/identity/login.ts';
 import { convoyObject } from '../api/cases.ts';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 
 const ECR = '123456789012.dkr.ecr.eu-west-1.amazonaws.com';
 const HOSTS = [
@@ -60,16 +61,24 @@ beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'] }));
 afterEach(() => void vi.useRealTimers());
 
 function counting(lifeMs: number) {
-  const server = { count: 0, failure: undefined as LoginError | undefined };
+  const server = {
+    count: 0,
+    failure: undefined as LoginError | undefined,
+    hangs: false,
+    revoked: [] as number[],
+  };
   const login = new Login({ key: expect.getState().currentTestName ?? '' }, [], () => {
-    server.count++;
+    const value = ++server.count;
+    if (server.hangs) return new Promise<never>(() => undefined);
+    const revoke = () => Promise.resolve(void server.revoked.push(value));
     return server.failure === undefined
-      ? Promise.resolve({ value: server.count, lifeMs })
+      ? Promise.resolve({ value, lifeMs, revoke })
       : Promise.reject(server.failure);
   });
   const after = (seconds: number) => {
     vi.advanceTimersByTime(seconds * 1000);
-    return login.get();
+    // A renewal in the background ends meanwhile.
+    return login.get().then((value) => nextTurn(value));
   };
   return { server, login, after };
 }
@@ -79,10 +88,32 @@ test.each([
   [12 * 3600, 3600],
   [-5, 10],
 ])('A login that lasts %i s is renewed after %i s', async (life, renewal) => {
-  const { after } = counting(life * 1000);
-  expect([...(await Promise.all([after(0), after(0)])), await after(renewal - 1), await after(1)]).toEqual([
-    1, 1, 1, 2,
-  ]);
+  const { server, after } = counting(life * 1000);
+  expect([...(await Promise.all([after(0), after(0)])), await after(renewal - 1)]).toEqual([1, 1, 1]);
+  await after(1);
+  expect([await after(0), server.revoked]).toEqual([2, [1]]);
+});
+
+test('A valid login is used at once while its renewal hangs', async () => {
+  const { server, after } = counting(86_400_000);
+  await after(0);
+  server.hangs = true;
+  expect([await after(3600), await after(15), await after(15), server.count]).toEqual([1, 1, 1, 2]);
+});
+
+test('A login is not revoked while it is in use', async () => {
+  const { server, login, after } = counting(600_000);
+  const { promise, resolve } = Promise.withResolvers<string>();
+  const using = login.use(
+    () => promise,
+    () => false,
+  );
+  await after(0);
+  await after(500);
+  expect([await after(0), server.revoked]).toEqual([2, []]);
+  resolve('done');
+  await using.then(() => nextTurn());
+  expect(server.revoked).toEqual([1]);
 });
 
 test('A rejected login is renewed once, but not within ten seconds', async () => {
@@ -100,18 +131,22 @@ test('A rejected login is renewed once, but not within ten seconds', async () =>
   expect(await rejected()).toEqual([1, 1, 2]);
 });
 
-test('An outage keeps the login until it expires', async () => {
-  const { server, after } = counting(600_000);
-  await after(0);
-  server.failure = new LoginError('down', { isOutage: true });
-  expect(await after(599)).toBe(1);
-  await expect(after(10)).rejects.toThrow('down');
-});
+test.each([{ isOutage: true }, { isDenial: false }])(
+  'A failure with %j keeps the login until it expires',
+  async (kind) => {
+    const { server, after } = counting(600_000);
+    await after(0);
+    server.failure = new LoginError('down', kind);
+    expect(await after(599)).toBe(1);
+    await expect(after(10)).rejects.toThrow('down');
+  },
+);
 
-test('A refusal ends the login at once, and is not asked for again within ten seconds', async () => {
+test('A clear refusal ends the login, and is not asked for again within ten seconds', async () => {
   const { server, after } = counting(600_000);
   await after(0);
   server.failure = new LoginError('refused');
-  for (const seconds of [480, 9]) await expect(after(seconds)).rejects.toThrow('refused');
+  await after(480);
+  for (const seconds of [0, 9]) await expect(after(seconds)).rejects.toThrow('refused');
   expect(server.count).toBe(2);
 });

@@ -126,7 +126,7 @@ test(`Git sends the login only below its URL (CONVOY_TEST_SEED=${SEED})`, async 
   expect(await fetch('git', { git: { url: `${url}/apps/shop.git` } })).toBe('fetched with company');
   moved = '/secret/shop.git/info/refs?service=git-upload-pack';
   expect(await fetch('git', { git: { url: `${url}/apps/shop.git` } })).toContain(
-    'set the URL to its new address',
+    `it has moved to ${url}/secret/shop.git`,
   );
   for (let round = 0; round < repeats({ short: 25, long: 400 }); round++) {
     moved = chance.is(0.3) ? `${drawPath(chance)}/shop.git/info/refs?service=git-upload-pack` : undefined;
@@ -135,12 +135,15 @@ test(`Git sends the login only below its URL (CONVOY_TEST_SEED=${SEED})`, async 
   expect(outside()).toEqual([]);
 });
 
-test('A server may redirect to add .git, as GitLab does', async () => {
+test.each([
+  ['to add .git, as GitLab does', 'shop'],
+  ['from the name that a repository had', 'store.git'],
+])('A server may redirect %s', async (_, name) => {
   const { url, fetch } = await serve(
     ({ url: path = '' }, response) =>
-      path.startsWith('/apps/shop/') && redirect(response, path.replace('shop', 'shop.git')),
+      path.startsWith(`/apps/${name}/`) && redirect(response, path.replace(name, 'shop.git')),
   );
-  expect(await fetch('git', { git: { url: `${url}/apps/shop` } })).toBe('fetched with company');
+  expect(await fetch('git', { git: { url: `${url}/apps/${name}` } })).toBe('fetched with company');
 });
 
 test(`An index and its redirects lead the login only below its URL (CONVOY_TEST_SEED=${SEED})`, async () => {

@@ -175,3 +175,45 @@ test('Twenty teams open no more watches than one', LONG_ONLY, async () => {
   await Promise.all(teams.map((team) => team.delete()));
   await Promise.all(teams.map((team) => team.gone()));
 });
+
+test.each([
+  ['one Cluster', 'prod'],
+  ['two Clusters at one address', 'admin'],
+])('An object moves to the Release of another namespace through %s', LONG_ONLY, async (_, cluster) => {
+  const [platform, shop] = await Promise.all([newTeam(), newTeam()]);
+  await shareWith(platform.namespace, shop.namespace);
+  const spec = { kubeconfig: { secretRef: { name: 'prod' } }, namespaces: [platform.namespace] };
+  await releases.cluster.api.must('POST', clusters(), {
+    apiVersion: API_VERSION,
+    kind: 'Cluster',
+    metadata: { name: 'admin' },
+    spec,
+  });
+  await target().kubectl(
+    'create',
+    'rolebinding',
+    'platform',
+    '-n',
+    shop.namespace,
+    '--clusterrole=edit',
+    `--serviceaccount=${platform.namespace}:deployer`,
+  );
+  const inShop = JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'web', namespace: shop.namespace },
+  });
+  await platform.create(cluster);
+  await platform.patch({ source: { inline: inShop } });
+  await expect.poll(async () => (await shop.web()).status, { timeout: 30_000 }).toBe(200);
+  const uidOf = async () => ((await shop.web()).body as { metadata: { uid: string } }).metadata.uid;
+  const before = await uidOf();
+  await shop.create();
+  await shop.is('OwnershipConflict');
+  await platform.delete();
+  await platform.gone();
+  await shop.is('Applied');
+  expect(await uidOf()).toBe(before);
+  await shop.delete();
+  await shop.gone();
+});

@@ -249,6 +249,8 @@ describe('A Cluster', () => {
     await expect(home.kubectl(...bare, 'auth', 'whoami')).rejects.toThrow('Unauthorized');
     await home.kubectl('delete', 'serviceaccount', 'prod-login', '-n', namespace);
     expect(await shop.is('ClusterUnavailable')).toContain('prod-login does not exist');
+    expect((await add(namespace, '--force')).stdout).toContain(subject);
+    expect(await shop.has('secrets/prod-kubeconfig'), 'it keeps its identity').toBe(false);
   });
 
   async function inCloud(provider: (typeof CLOUDS)[number]) {

@@ -144,3 +144,36 @@ test('`doctor` names an invalid Secret, and two that conflict', () => {
     'the shared login typo is not used',
   ]);
 });
+
+test.each([
+  ['special', ['apps/', 'apps/special.git'], 'apps/special.git'],
+  ['special.git', ['apps/', 'apps/special'], 'apps/special'],
+  ['special.git', ['apps/special', 'apps/special.git'], 'apps/special.git'],
+  ['special/other', ['apps/', 'apps/special.git'], 'apps/'],
+  ['special.git', ['apps/special/'], undefined],
+])('The repository apps/%s gets, of the logins for %j, that for %s', (name, paths, wanted) => {
+  const logins = paths.map((path) => ({
+    name: path,
+    type: 'git' as const,
+    url: `https://git.example/${path}`,
+    namespaces: ['shop'],
+    values: new Map(),
+  }));
+  expect(
+    sharedLoginFor(logins, { type: 'git', address: `https://git.example/apps/${name}`, namespace: 'shop' })
+      ?.name,
+  ).toBe(wanted);
+});
+
+test('The login for a host does not go to one with .git at its end', () => {
+  const login = {
+    name: 'a',
+    type: 'git' as const,
+    url: 'https://git.example',
+    namespaces: ['shop'],
+    values: new Map(),
+  };
+  expect(
+    sharedLoginFor([login], { type: 'git', address: 'https://git.example.git', namespace: 'shop' }),
+  ).toBeUndefined();
+});

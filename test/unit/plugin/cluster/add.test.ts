@@ -80,7 +80,7 @@ describe('cluster add', () => {
     requireUsable(
       home,
       { cluster: undefined, secret: undefined, ...before },
-      { target: 'a', isManaged, force },
+      { target: 'a', isManaged, unasked: [], force },
     );
 
   it.each([
