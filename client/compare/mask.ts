@@ -2,6 +2,8 @@ import type { KubeObject } from '../../api/object.ts';
 import { LAST_APPLIED } from '../../engine/drift/takeOver.ts';
 import { isMap, isRawNumber, sameJson } from '../../engine/objects/value.ts';
 import { SECRET_FIELDS, withoutSecretValues } from '../../engine/source/secretObject.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
+import { parseValues } from '../../engine/yaml/yaml.ts';
 
 /** Replaces a secret value, without revealing its length. */
 const HIDDEN = '(hidden)';
@@ -28,7 +30,8 @@ export interface Pair {
  * - fields that the render fills from a Secret;
  * - texts that contain the value of a Secret, unless the same text is in the source in plain text;
  * - if the object uses any Secret: changed fields that are not in the source, because an earlier render may have filled them
- *   from a value that no longer exists in any Secret.
+ *   from a value that no longer exists in any Secret;
+ * - the values of a Secret at any depth, also in a text with manifests, such as the inline source of a Release.
  */
 export function maskPair(pair: Pair, rules: MaskRules): Pair {
   const isTouched = rules.taint !== undefined;
@@ -41,12 +44,17 @@ function mask(pair: Pair, taint: Taint | undefined, rendered: unknown, context: 
   if (taint === 'all') return hidePair(pair);
   const { before, after } = pair;
   if (before === undefined && after === undefined) return pair;
-  if (isMapOrNone(before) && isMapOrNone(after))
+  if (isMapOrNone(before) && isMapOrNone(after)) {
+    const isSecret = [before, after].some((one) => one?.['kind'] === 'Secret');
     return byField(before, after, (part, field) =>
-      mask(part, fieldTaint(taint, field), fieldOf(rendered, field), context),
+      isSecret && SECRET_FIELDS.some((one) => one === field)
+        ? hideEach(part.before, part.after)
+        : mask(part, fieldTaint(taint, field), fieldOf(rendered, field), context),
     );
+  }
   if (isListOrNone(before) && isListOrNone(after)) return maskLists(before, after, taint, rendered, context);
-  if (isScalar(before) && isScalar(after)) return maskScalars(pair, rendered, context);
+  if (isScalar(before) && isScalar(after))
+    return maskManifests(maskScalars(pair, rendered, context), context);
   // The types differ (for example a map and a list), so each side is masked on its own.
   return {
     before: mask({ before, after: undefined }, taint, rendered, context).before,
@@ -112,6 +120,30 @@ function maskScalars(pair: Pair, rendered: unknown, { isSecret, isTouched }: Mas
     before: beforeTold ? pair.before : afterTold ? HIDDEN : masked.before,
     after: afterTold ? pair.after : beforeTold ? HIDDEN : masked.after,
   };
+}
+
+/** A text that has a Secret is shown as the list of its documents, so that the rest of them can still be read. */
+function maskManifests(pair: Pair, { isSecret }: MaskContext): Pair {
+  if (!mayHaveSecret(pair.before) && !mayHaveSecret(pair.after)) return pair;
+  const documentsIn = (text: unknown): unknown => (typeof text === 'string' ? parseValues(text) : text);
+  try {
+    const documents = { before: documentsIn(pair.before), after: documentsIn(pair.after) };
+    // A text that YAML reads as one scalar, such as a script, has no fields to tell apart.
+    if ([documents.before, documents.after].flat().some(mayHaveSecret)) return hidePair(pair);
+    const masked = mask(documents, undefined, undefined, { isSecret, isTouched: false });
+    return sameJson(masked, documents) ? pair : masked;
+  } catch (error) {
+    if (!(error instanceof RenderError)) throw error;
+    return hidePair(pair);
+  }
+}
+
+function mayHaveSecret(value: unknown): boolean {
+  return (
+    typeof value === 'string' &&
+    /kind\W{1,16}Secret\b/.test(value) &&
+    /(?:data|stringData)\W{0,8}:/.test(value.replaceAll('metadata', ''))
+  );
 }
 
 function textOf(value: unknown): string {

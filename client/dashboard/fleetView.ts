@@ -8,13 +8,14 @@ import { failingText, lateText, nextText } from '../lines/fleetWhy.ts';
 import { verbText } from '../lines/fleetActions.ts';
 import { printable } from '../text/text.ts';
 import { fleetOffers } from './offers.ts';
-import type { FleetActionLine, FleetPage, FleetWaveLine, RolloutLine } from './protocol.ts';
+import type { FleetActionLine, FleetPage, FleetWaveLine, PodCause, RolloutLine } from './protocol.ts';
 import { fleetRow } from './rows.ts';
 import { rolloutOffers } from './setOffers.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { type Mark, versionMark } from './marks.ts';
 import { isOfReleases } from './membership.ts';
 import { storeKey } from '../../api/object.ts';
+import { defined } from '../../engine/objects/value.ts';
 
 /** Members and actions that are sent at first. */
 const SHOWN = 50;
@@ -24,6 +25,7 @@ type Member = FleetState['members'][number];
 /**
  * Everything that the page of a Fleet shows.
  * @param find text in the names of members
+ * @param causes why the pods of members are not ready
  * @param ailing UIDs of members that say themselves that they have failed
  */
 export function fleetView(
@@ -32,11 +34,13 @@ export function fleetView(
     lacks,
     find,
     ailing,
+    causes,
     set,
   }: {
     lacks: string | undefined;
     find: string;
     ailing: ReadonlySet<string | undefined>;
+    causes: ReadonlyMap<string, PodCause | undefined>;
     set: ReleaseSet | undefined;
   },
 ): FleetPage {
@@ -48,8 +52,13 @@ export function fleetView(
   const isActive = rollout?.status?.state === 'Running' || rollout?.status?.state === 'Paused';
   const versions = sharesOf(fleet.status ?? {});
   const culprits = new Set(isActive ? rollout.status?.failing?.map(({ member }) => member) : []);
+  const leftOut = new Map(
+    fleet.status?.leftOut?.map(({ member, why }) => [member, printable(`Left out (${why})`)]),
+  );
+  const isAiling = (one: Member): boolean =>
+    ailing.has(one.uid) || (causes.size > 0 && causes.get(storeKey(one))?.isFailing === true);
   const isFailing = (one: Member): boolean =>
-    one.state === 'Failed' || (culprits.size > 0 && culprits.has(storeKey(one))) || ailing.has(one.uid);
+    one.state === 'Failed' || (culprits.size > 0 && culprits.has(storeKey(one))) || isAiling(one);
   const versionOf = (one: Member): string =>
     (one.state === 'Waiting' ? one.from : rollout?.spec.version) ?? '';
   const markOf = (one: Member): Mark =>
@@ -67,7 +76,9 @@ export function fleetView(
     change: rollout === undefined ? '' : changeText(rollout.spec.sourceVersion, rollout.spec.version),
     version: fleet.status?.version ?? '',
     ...{ updated, total },
-    troubles: isActive ? troublesOf(state) : [],
+    troubles: isActive
+      ? troublesOf(state).map((one) => ({ ...one, ...defined({ pods: causes.get(one.member) }) }))
+      : [],
     hasPages: isOfReleases(fleet),
     ...(isActive ? { then: nextText(rollout) } : {}),
     waves:
@@ -79,9 +90,9 @@ export function fleetView(
       wave: one.wave,
       state: culprits.has(storeKey(one))
         ? 'Fails the gate'
-        : ailing.has(one.uid) && one.state !== 'Failed'
+        : isAiling(one) && one.state !== 'Failed'
           ? 'Not healthy'
-          : WORDS[one.state],
+          : (leftOut.get(storeKey(one)) ?? WORDS[one.state]),
       account: printable(one.account),
       version: printable(versionOf(one)),
       isFailing: isFailing(one),

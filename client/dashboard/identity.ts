@@ -11,8 +11,8 @@ export async function userOf(client: KubeClient): Promise<string> {
 /** @returns the right that the user lacks, such as `patch releases in apps`; undefined if there is none */
 export async function lackedRight(
   client: KubeClient,
-  verb: 'patch' | 'create',
-  kind: 'Release' | 'FleetAction',
+  verb: 'patch' | 'create' | 'approve',
+  kind: 'Release' | 'FleetAction' | 'Fleet',
   at: { namespace: string; name?: string },
 ): Promise<string | undefined> {
   const { group, plural } = RESOURCES[kind];

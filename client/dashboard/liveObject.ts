@@ -1,16 +1,23 @@
 // One object of a Release as it is on the cluster, read as the person.
 import pMap from 'p-map';
 import { clusterName } from '../../api/clusterRef.ts';
-import { keyString, type KubeObject, type ObjectKey, withoutManagedFields } from '../../api/object.ts';
+import {
+  byKey,
+  keyOf,
+  keyString,
+  type KubeObject,
+  type ObjectKey,
+  withoutManagedFields,
+} from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { type Event, EVENTS, podsOf } from '../../apply/live/pods.ts';
-import { omit } from '../../engine/objects/value.ts';
+import { omit, sameJson } from '../../engine/objects/value.ts';
 import { podState } from '../../engine/pods/podState.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../base/problem.ts';
-import { tellingOf, toldObject } from '../history/stored.ts';
+import { objectsOf, StoredRenders, tellingOf, toldObject } from '../history/stored.ts';
 import { dataText } from '../lines/data.ts';
 import { hidingFor } from '../pods/hiding.ts';
 import { readInventory } from '../session/inventory.ts';
@@ -18,6 +25,7 @@ import type { Session } from '../session/session.ts';
 import { printable, printableLines } from '../text/text.ts';
 import { maySeeVersions } from './identity.ts';
 import type { ActionResult, Events } from './protocol.ts';
+import { Secrecy } from '../compare/secrecy.ts';
 
 const PODS_WITH_EVENTS = 5;
 const SHOWN = 30;
@@ -41,7 +49,30 @@ async function readObject(session: Session, release: Release, key: ObjectKey): P
   return object ?? `Your view does not include this ${key.kind}.`;
 }
 
-/** Who may read Secrets gets their values hidden, as in a diff. Everybody else sees what `kubectl get` would show them. */
+/** A field that a version has filled from a Secret may have left the source since, and still be live. */
+async function withoutSecrets(
+  session: Session,
+  release: Release,
+  object: KubeObject,
+): Promise<{ told: KubeObject; notes: string[] }> {
+  const [store, { secrecyFor, notes }] = await Promise.all([
+    StoredRenders.of(session, release),
+    tellingOf(session, release),
+  ]);
+  const { lastSuccessful, lastAttempted } = release.status ?? {};
+  const applied = store.held.filter((one) =>
+    [lastSuccessful, lastAttempted].some((its) => its?.renderRef === one),
+  );
+  const renders = await pMap(applied, (renderRef) => store.read({ renderRef, number: undefined }));
+  const secrecy = secrecyFor(...renders);
+  const versions = renders.flatMap((one) => byKey(objectsOf(one)).get(keyString(keyOf(object))) ?? []);
+  const isOthers =
+    versions.length > 0 &&
+    versions.every((one) => sameJson(toldObject(one, secrecy), toldObject(one, secrecy, { isOthers: true })));
+  return { told: toldObject(object, secrecy, { isOthers }), notes };
+}
+
+/** Who may read Secrets gets their values hidden, as in a diff. For everybody else, only the Secrets that the object contains are known. */
 export async function yamlOf(
   session: Session,
   release: Release | undefined,
@@ -56,16 +87,17 @@ export async function yamlOf(
     metadata: { ...metadata, ...(annotations && { annotations: omit(annotations, LAST_APPLIED) }) },
   };
   const hasSecrets = await maySeeVersions(session.client, release.metadata.namespace ?? '');
-  const [telling, hide] = await Promise.all([
-    hasSecrets ? tellingOf(session, release) : undefined,
+  const [{ told, notes: said }, hide] = await Promise.all([
+    hasSecrets
+      ? withoutSecrets(session, release, object)
+      : { told: toldObject(object, new Secrecy({ secrets: [], blind: undefined })), notes: [] },
     hidingFor(session, release),
   ]);
-  const told = telling === undefined ? object : toldObject(object, telling.secrecyFor());
   // A value that spans lines is only found before it is written as YAML.
   const hidden: unknown = JSON.parse(JSON.stringify(told), (_, value: unknown) =>
     typeof value === 'string' ? hide(value) : value,
   );
-  const notes = (telling?.notes ?? []).map((line) => `# ${line}\n`).join('');
+  const notes = said.map((line) => `# ${line}\n`).join('');
   return { ok: true, text: printableLines(notes + (await dataText(hidden, 'yaml'))).join('\n') };
 }
 

@@ -13,6 +13,10 @@ import { pinnedNumber } from '../../engine/rollout/renders.ts';
 import { revisionWord } from '../../engine/source/revisions.ts';
 import { shownRevisionOf } from '../../engine/summary/remedies.ts';
 import { checksRevisions } from '../act/sync.ts';
+import type { InventoryEntry } from '../../api/inventory.ts';
+import { describe } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
+import { printable } from '../text/text.ts';
 
 export type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<UserAction, 'namespace' | 'name'> };
 
@@ -43,6 +47,15 @@ export function offerOf(
 ): Offer {
   const wish = { ...draft.wish, namespace, name };
   return { ...draft, wish, basis: JSON.stringify([wish, uid, ...compared]) };
+}
+
+/** @param object the word that names the entry in the command */
+export function pruneOffer({ metadata }: Release, entry: InventoryEntry, object: string): Offer {
+  const next = `${printable(describe(entry))} is deleted now, with any data that it holds. That cannot be undone.`;
+  return offerOf(
+    { wish: { verb: 'release prune', object, uid: entry.uid ?? '' }, label: 'Delete', next, asks: [] },
+    metadata,
+  );
 }
 
 /** What a sync applies: the pinned version, or else the source. */
@@ -160,19 +173,24 @@ export function fleetOffers(
 function approval(rollout: FleetRollout | undefined): Draft[] {
   if (rollout?.status?.state !== 'Running' || rollout.status.waiting?.for !== 'Approval') return [];
   const { version } = rollout.spec;
-  const next = `The wave that waits is updated to ${version}. Later waves may need their own approval.`;
+  const { wave = 0, mode = 'Progressive', waves = [] } = rollout.status;
+  const { name = '', members = 0 } = { ...rollout.spec.waves[wave], ...waves[wave] };
+  const next =
+    mode === 'Progressive'
+      ? `Wave ${wave} (${printable(name)}, ${count(members, 'member')}) is updated to ${version}. Later waves may need their own approval.`
+      : `The rollout is expedited, so all members up to the next approval are updated to ${version} at once.`;
   return [{ wish: { verb: 'fleet approve', version }, label: 'Approve', next }];
 }
 
 function whileActive(rollout: FleetRollout): Draft[] {
   const { spec, status = {} } = rollout;
-  const { wave = 0, state, mode } = status;
+  const { wave = 0, state, mode, pause, waiting } = status;
   const first: Draft =
     state === 'Paused'
       ? {
           wish: { verb: 'fleet resume' },
           label: `Resume wave ${wave}`,
-          next: 'The members that failed are updated again, and the wave has to pass its gate.',
+          next: `${pause?.by === 'Operator' ? 'The rollout goes on' : 'The members that failed are updated again'}, and the wave has to pass its gate.`,
         }
       : {
           wish: { verb: 'fleet pause' },
@@ -186,9 +204,13 @@ function whileActive(rollout: FleetRollout): Draft[] {
     {
       wish: { verb: 'fleet expedite' },
       label: 'Update all now',
-      next: isFree
-        ? 'All other members are updated at once.'
-        : `This Fleet has never completed ${spec.version}, so the canary has to pass first. Then all other members are updated at once.`,
+      next: [
+        ...(isFree
+          ? []
+          : [`This Fleet has never completed ${spec.version}, so the canary has to pass first.`]),
+        ...(waiting?.for === 'Approval' ? ['Nothing is updated until the wave that waits is approved.'] : []),
+        `${isFree && waiting?.for !== 'Approval' ? 'All' : 'Then all'} other members are updated at once.`,
+      ].join(' '),
       ...(isFree ? {} : { asks: ['skipCanary'], typed: spec.version }),
     },
   ];

@@ -9,7 +9,7 @@ import { rankReleases } from '../lines/clusterWaves.ts';
 import { RowDetails } from './rowDetails.ts';
 import { listedStateNow, type StateOf, stateOfSet, statesBeside } from './states.ts';
 import type { Overview, Row, Sets } from './protocol.ts';
-import { byNeed, fleetRow, keyOf, releaseRow } from './rows.ts';
+import { byNeed, fleetRow, keyOf, releaseRow, undecidedIn } from './rows.ts';
 import { gridsOf } from './sets.ts';
 import type { Stream, View } from './tab.ts';
 import type { Watched } from './watched.ts';
@@ -50,18 +50,23 @@ export function overviewOf(watched: Watched, stream: Stream, { find, more }: Cho
     const changed = rows.filter((row) => sent.get(keyOf(row)) !== texts.get(keyOf(row)));
     const dropped = [...sent.keys()].filter((key) => !texts.has(key));
     sent = texts;
+    const failing = new Set(rows.filter(({ pods }) => pods?.isFailing === true).map(storeKey));
+    const countedAs = (release: Release, { state } = stateOf(release)): StateName =>
+      (state === 'Updating' || state === 'Waiting') && failing.has(storeKey(release)) ? 'Degraded' : state;
     const overview: Overview = {
       type: 'overview',
       total: releases.length + fleets.length,
-      counts: countOf(
-        [...fleets, ...troubledSets(watched, allSets), ...releases.map(stateOf)].map(({ state }) => state),
-      ),
+      counts: countOf([
+        ...[...fleets, ...troubledSets(watched, allSets)].map(({ state }) => state),
+        ...releases.map((one) => countedAs(one)),
+      ]),
+      undecided: releases.filter((release) => undecidedIn(release) > 0).length,
       order,
       ...(dropped.length > 0 && { dropped }),
       rows: Object.fromEntries(changed.map((row) => [keyOf(row), row])),
       more: found.length - chosen.length,
     };
-    const shape = JSON.stringify([order, overview.counts, overview.more]);
+    const shape = JSON.stringify([order, overview.counts, overview.undecided, overview.more]);
     const isSame = shape === before && changed.length + dropped.length === 0;
     before = shape;
     const foundSets = allSets.filter((set) => storeKey(set).includes(find));
@@ -82,7 +87,9 @@ function troubledSets(watched: Watched, sets: readonly ReleaseSet[]): ListedStat
 
 function firstOfEach(releases: readonly Release[], limit: number, stateOf: StateOf): Release[] {
   const byState = Map.groupBy(releases, (release) =>
-    release.status?.allowedDrift === undefined ? stateOf(release).state : 'edited',
+    release.status?.allowedDrift === undefined && undecidedIn(release) === 0
+      ? stateOf(release).state
+      : 'needs a person',
   );
   return [...byState.values()].flatMap((some) => some.slice(0, limit));
 }

@@ -38,6 +38,8 @@ export interface Row extends ListedState {
   source: string;
   /** When the first emergency edit ends. */
   editedUntil?: string;
+  /** Objects that have left its source, and wait for a person. */
+  undecided?: number;
   /** The first object that is in trouble, and what it says. */
   cause?: string;
   pods?: PodCause;
@@ -64,6 +66,8 @@ export interface Overview {
   total: number;
   /** Releases, Fleets and sets in each state. */
   counts: Partial<Record<StateName, number>>;
+  /** Releases with such objects. */
+  undecided: number;
   /** Keys of the rows. Those that another one holds are only in its `holds`. */
   order: string[];
   rows: Record<string, Row>;
@@ -164,7 +168,7 @@ export interface WaveLine {
   startedAt?: string;
   completedAt?: string;
   /** The gate before this wave. */
-  gate?: { limit?: string; until?: string };
+  gate?: { limit?: string; since?: string; until?: string };
 }
 
 export interface TroubledObject extends ObjectKey {
@@ -232,6 +236,8 @@ export interface Offer {
   asks?: ('reason' | 'optionalReason' | 'version' | 'skipCanary' | 'force')[];
   /** The version that must be typed to skip the canary. */
   typed?: string;
+  /** A right that only this action needs, and that the user lacks. */
+  lacks?: string;
   /** The action changes objects: which ones, says a diff with this version. */
   preview?: { to?: string };
   /** The action is about Releases of a set: the sentence above their list. */
@@ -273,6 +279,10 @@ export interface ReleasePage extends Detail {
   /** More lines about why it has failed. */
   causes: string[];
   edits: EditLine[];
+  /** The objects that are not pruned yet, each with the action that deletes it, if there is one. */
+  waiting: { text: string; offer?: Offer }[];
+  /** To which version it is pinned, why, and by whom. */
+  pin?: string;
   member?: Membership;
 }
 
@@ -336,7 +346,7 @@ export interface FleetPage extends Detail {
   updated: number;
   total: number;
   /** The members that fail the gate or are late, and how. */
-  troubles: { member: string; text: string }[];
+  troubles: { member: string; text: string; pods?: PodCause }[];
   /** Whether members are Releases, which have pages. */
   hasPages: boolean;
   waves: FleetWaveLine[];
@@ -410,13 +420,18 @@ export interface ActionResult {
   text: string;
   /** The object has changed since the dialog opened. */
   isStale?: boolean;
+  /** The revision to which the source of a set has moved on. */
+  offered?: string;
 }
 
 /** What an action would change. */
 export interface Preview {
   /** Objects, those to be deleted first. */
   changed: string[];
+  /** Now, or after a wait. */
   deleted: number;
+  /** The source still has the version that was rolled back. */
+  isAbandoned?: boolean;
   /** Why it is not known. */
   problem?: string;
 }

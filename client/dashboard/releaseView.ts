@@ -11,7 +11,7 @@ import type { WaveState } from '../state/waveStates.ts';
 import { printable, shortDigest } from '../text/text.ts';
 import { timeOf } from '../lines/waveTime.ts';
 import { nextLimit } from './limit.ts';
-import { releaseOffers, versionBefore } from './offers.ts';
+import { pruneOffer, releaseOffers, versionBefore } from './offers.ts';
 import type {
   EditLine,
   HistoryLine,
@@ -21,7 +21,7 @@ import type {
   WaveLine,
   WaveObject,
 } from './protocol.ts';
-import { releaseRow, rollbackCauses, shortRevision } from './rows.ts';
+import { pinText, releaseRow, rollbackCauses, shortRevision } from './rows.ts';
 import type { Watched } from './watched.ts';
 import { withFlags } from './userAction.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
@@ -36,6 +36,12 @@ import type { ListedState } from '../../engine/summary/listedState.ts';
 import { commitLink } from './commitLink.ts';
 import { commitFactsOf, commitText } from '../../engine/source/revisions.ts';
 import { shownRevisionOf } from '../../engine/summary/remedies.ts';
+import type { InventoryEntry } from '../../api/inventory.ts';
+import { describe } from '../../api/object.ts';
+import { pinnedNumber } from '../../engine/rollout/renders.ts';
+import { waitLine } from '../../engine/status/unpruned.ts';
+import { wordFor } from '../act/namedObject.ts';
+import { mayBeNamed } from '../act/prune.ts';
 
 /** Objects of which the page names the health. */
 const NAMED = 20;
@@ -91,10 +97,37 @@ export async function releaseView(
     ...defined({ login: source?.login }),
     causes: rollbackCauses(release).slice(0, -1).slice(0, CAUSES),
     edits: (release.status?.allowedDrift ?? []).map(editLine),
+    waiting: waitingIn(release, 'unreadable' in inventory ? [] : inventory),
+    ...(release.spec.pin !== undefined && {
+      pin: printable(
+        [`Pinned to ${versionName(pinnedTo(release))}`, pinText(release) ?? []].flat().join(': '),
+      ),
+    }),
     ...(member !== undefined && { member }),
     offers: releaseOffers(release, member !== undefined),
     ...(lacks === undefined ? {} : { lacks }),
   };
+}
+
+function pinnedTo(release: Release): Parameters<typeof versionName>[0] {
+  const number = pinnedNumber(release);
+  return {
+    renderRef: release.status?.pin?.renderRef ?? release.spec.pin?.renderRef ?? '',
+    ...defined({ number }),
+  };
+}
+
+function waitingIn(release: Release, entries: readonly InventoryEntry[]): ReleasePage['waiting'] {
+  const { count = 0, objects = [] } = release.status?.unpruned ?? {};
+  const prunable = new Map(entries.filter(mayBeNamed).map((entry) => [describe(entry), entry]));
+  const lines = objects.map((one) => {
+    const entry = prunable.get(one.object);
+    return {
+      text: printable(waitLine(one)),
+      ...(entry && { offer: pruneOffer(release, entry, wordFor(entry, entries)) }),
+    };
+  });
+  return count > objects.length ? [...lines, { text: `and ${count - objects.length} more` }] : lines;
 }
 
 function elsewhere(report: WhyReport, cluster: string): WhyReport {
@@ -104,7 +137,7 @@ function elsewhere(report: WhyReport, cluster: string): WhyReport {
 
 function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
   const { number, applied, healthy, progress, gate, startedAt, completedAt } = wave;
-  const until = 'verdict' in progress ? progress.verdict.until : undefined;
+  const { since, until } = 'verdict' in progress ? progress.verdict : {};
   const limit = gate?.limitMs === undefined ? undefined : limitText(gate.limitMs);
   return {
     number,
@@ -114,7 +147,7 @@ function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
     state: progress.phase,
     shown,
     ...defined({ startedAt, completedAt }),
-    ...(gate && { gate: defined({ limit, until: timeOf(until) }) }),
+    ...(gate && { gate: defined({ limit, since: timeOf(since), until: timeOf(until) }) }),
   };
 }
 

@@ -98,7 +98,7 @@ function viewOf(watched: Watched, stream: Stream, query: URLSearchParams): View 
   const page = readValue(query, 'page', /^(?:overview|release|fleet|set|)$/);
   if (page === 'release') return releaseOf(watched, stream, at);
   if (page === 'set') return setOf(watched, stream, at);
-  if (page === 'fleet') return fleetOf(watched, at, find);
+  if (page === 'fleet') return fleetOf(watched, stream, at, find);
   return overviewOf(watched, stream, { find, more: Number(readValue(query, 'more', /^\d{0,4}$/)) });
 }
 
@@ -113,7 +113,11 @@ async function act(
   const now = factsNow(watched, wish);
   if (now === undefined)
     return { ok: false, text: `${wish.namespace}/${wish.name} does not exist any more.` };
-  const isOffered = action.basis === undefined || now.offers.some(({ basis }) => basis === action.basis);
+  // A prune checks its own object.
+  const isOffered =
+    action.basis === undefined ||
+    wish.verb === 'release prune' ||
+    now.offers.some(({ basis }) => basis === action.basis);
   if (now.generation !== action.generation || !isOffered)
     return {
       ok: false,

@@ -21,6 +21,7 @@ import { sourceText } from '../../source/read/kinds.ts';
 import { hasOwnRevisions } from '../../engine/source/place.ts';
 import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
+import { waitsForUser } from '../../engine/status/unpruned.ts';
 
 const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */
@@ -54,6 +55,7 @@ export function releaseRow(release: Release, { listed, inventory, pods = [] }: R
     version: versionText(release),
     source: printable(sourceText(release.spec.source)),
     ...(editedUntil !== undefined && { editedUntil }),
+    ...(undecidedIn(release) > 0 && { undecided: undecidedIn(release) }),
     place: { cluster: clusterName(release) ?? '', wave: readWaveStrategy(release).wave },
     ...(readiness.since === undefined ? {} : { since: readiness.since }),
     ...(until === undefined
@@ -62,6 +64,14 @@ export function releaseRow(release: Release, { listed, inventory, pods = [] }: R
     ...causeOf(listedStateNow(release), report, first),
     ...podCauseOf(pods),
   };
+}
+
+export function undecidedIn({ status }: Release): number {
+  return status?.unpruned?.objects.filter(waitsForUser).length ?? 0;
+}
+
+export function pinText({ spec: { pin }, metadata }: Release): string | undefined {
+  return withHolder(pin?.reason, metadata.annotations?.[PINNED_BY]);
 }
 
 export function podCauseOf(groups: readonly PodGroup[]): { pods?: PodCause } {
@@ -101,7 +111,7 @@ function causeOf(
   const why = {
     RolledBack: rollbackCauses(release).at(-1),
     Suspended: withHolder(release.spec.suspendReason, release.metadata.annotations?.[SUSPENDED_BY]),
-    Pinned: withHolder(release.spec.pin?.reason, release.metadata.annotations?.[PINNED_BY]),
+    Pinned: pinText(release),
   };
   const said = (why as Partial<Record<StateName, string>>)[state];
   if (said !== undefined) return { cause: printable(said) };
@@ -125,9 +135,9 @@ function causeOf(
 export function fleetRow(fleet: Fleet, rollout: FleetRollout | undefined, set: ReleaseSet | undefined): Row {
   const own = listedStateOfFleet(fleet, rollout);
   const { namespace = '', name } = fleet.metadata;
-  const { pause, failing = [], startedAt } = rollout?.status ?? {};
+  const { pause, failing = [], startedAt, endedAt, state } = rollout?.status ?? {};
   const [first] = failing;
-  const since = pause?.at ?? startedAt;
+  const since = (state === 'Aborted' ? endedAt : pause?.at) ?? startedAt;
   return {
     ...(set === undefined ? own : stateOfSet(set, own)),
     kind: 'fleet',

@@ -2,16 +2,17 @@ import type { ObjectName } from '../../kube/client.ts';
 import { fleetView } from './fleetView.ts';
 import { lackedRight, maySeeVersions } from './identity.ts';
 import { PodChanges } from './podChanges.ts';
-import type { Hello, Message } from './protocol.ts';
+import type { Detail, Hello, Message, Offer } from './protocol.ts';
 import { releaseView } from './releaseView.ts';
 import type { Stream, View } from './tab.ts';
 import { type Outage, outageOf, type Watched } from './watched.ts';
 import { hasPods } from '../../kube/find.ts';
-import { membershipOf } from './membership.ts';
+import { isOfReleases, membershipOf } from './membership.ts';
 import { RowDetails } from './rowDetails.ts';
-import { rankOf } from './rows.ts';
+import { podCauseOf, rankOf } from './rows.ts';
 import { releasesOf, setView } from './sets.ts';
 import { statesBeside } from './states.ts';
+import { storeKey } from '../../api/object.ts';
 
 const RETRY_MS = 3_000;
 /** Of this many Releases of a set, its page says why their pods fail. */
@@ -113,27 +114,36 @@ export function releaseOf(watched: Watched, stream: Stream, at: Required<ObjectN
 }
 
 /** One Fleet with its rollout. @param find text in the names of its members */
-export function fleetOf(watched: Watched, at: Required<ObjectName>, find: string): View {
+export function fleetOf(watched: Watched, stream: Stream, at: Required<ObjectName>, find: string): View {
   const { namespace } = at;
+  const withRights = withApprovalRight(watched, at);
+  const details = new RowDetails(watched, stream);
   const lacks = askedOnce(() => lackedRight(watched.session.client, 'create', 'FleetAction', { namespace }));
   const fresh = onlyNew();
   return async () => {
     const known = watched.fleet(at.namespace, at.name);
+    const { failing = [], late = [] } = known?.state.rollout?.status ?? {};
+    const troubled = (known !== undefined && isOfReleases(known.state.fleet) ? [...failing, ...late] : [])
+      .slice(0, WITH_DETAILS)
+      .flatMap(({ member }) => watched.release(...(member.split('/') as [string, string])) ?? []);
+    details.follow(troubled);
     const page =
       known &&
       fleetView(known, {
         lacks: await lacks(),
         find,
         ailing: watched.ailing(),
+        causes: new Map(troubled.map((one) => [storeKey(one), podCauseOf(details.of(one).pods).pods])),
         set: watched.setOf(known.state.fleet),
       });
-    return fresh(page ?? gone(at), 'page');
+    return fresh(page === undefined ? gone(at) : await withRights(page), 'page');
   };
 }
 
 /** One ReleaseSet with its Releases. */
 export function setOf(watched: Watched, stream: Stream, { namespace, name }: Required<ObjectName>): View {
   const lacked = askedOnce(() => lackedRight(watched.session.client, 'create', 'FleetAction', { namespace }));
+  const withRights = withApprovalRight(watched, { namespace, name });
   const details = new RowDetails(watched, stream);
   const fresh = onlyNew();
   return async () => {
@@ -144,7 +154,25 @@ export function setOf(watched: Watched, stream: Stream, { namespace, name }: Req
     details.follow(
       releases.toSorted((a, b) => rankOf(stateOf(a)) - rankOf(stateOf(b))).slice(0, WITH_DETAILS),
     );
-    return fresh(setView(watched, set, { releases, details, lacks: await lacked() }), 'page');
+    return fresh(
+      await withRights(setView(watched, set, { releases, details, lacks: await lacked() })),
+      'page',
+    );
+  };
+}
+
+/** An approval needs a verb of its own on the Fleet. */
+function withApprovalRight(
+  { session }: Watched,
+  at: Required<ObjectName>,
+): <Page extends Pick<Detail, 'offers'>>(page: Page) => Promise<Page> {
+  const lacked = askedOnce(() => lackedRight(session.client, 'approve', 'Fleet', at));
+  const isApproval = ({ wish }: Offer): boolean => wish.verb === 'fleet approve';
+  return async (page) => {
+    const lacks = page.offers.some(isApproval) ? await lacked() : undefined;
+    return lacks === undefined
+      ? page
+      : { ...page, offers: page.offers.map((one) => (isApproval(one) ? { ...one, lacks } : one)) };
   };
 }
 

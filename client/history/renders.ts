@@ -12,6 +12,11 @@ import {
   tellingOf,
   toldObject,
 } from './stored.ts';
+import type { Release } from '../../api/release.ts';
+import type { StoredRender } from '../../api/storedRender.ts';
+import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { CliProblem } from '../base/problem.ts';
+import { homeOf, renderRelease } from '../render/renderRelease.ts';
 
 /** The comparison of two stored renders. */
 export interface HistoryDiff {
@@ -38,9 +43,28 @@ export async function compareRenders(
   const store = await StoredRenders.of(session, release);
   const before = resolveReference(from, release, store.held);
   const after = resolveReference(to, release, store.held);
-  const [was, is] = [await store.read(before), await store.read(after)];
+  const isUnstored =
+    after.renderRef === release.status?.lastAttempted?.renderRef && !store.held.includes(after.renderRef);
+  const [was, is] = [
+    await store.read(before),
+    await (isUnstored ? fromSource(session, release, after) : store.read(after)),
+  ];
   const { secrecyFor, notes } = await tellingOf(session, release);
   return { before, after, objects: diffOfRenders(objectsOf(was), objectsOf(is), secrecyFor(was, is)), notes };
+}
+
+/** A version that waits, or that has failed before its first object, is in no store. */
+async function fromSource(session: Session, release: Release, { renderRef }: Named): Promise<StoredRender> {
+  const { render, secrets, listed } = await renderRelease(homeOf(session, release), release);
+  if (render.renderRef === renderRef)
+    return { text: canonicalJson(render.objects), hidden: [...secrets, ...listed] };
+  const { name, namespace = '' } = release.metadata;
+  throw new CliProblem(
+    `render ${renderRef} of ${name} in ${namespace} is not stored, and its source gives another one now`,
+    {
+      hints: [`to compare the source with the cluster: kubectl convoy release diff ${name} -n ${namespace}`],
+    },
+  );
 }
 
 /** Values of Secrets are hidden. */

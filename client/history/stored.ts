@@ -227,9 +227,13 @@ export function objectsOf({ text }: StoredRender): KubeObject[] {
   return JSON.parse(text) as KubeObject[];
 }
 
-/** Hides secret values in an object. If everything is secret, only its kind and name remain. */
-export function toldObject(object: KubeObject, secrecy: Secrecy): KubeObject {
-  const { after } = secrecy.mask(keyString(keyOf(object)), { before: undefined, after: object }, object);
+/**
+ * Hides secret values in an object. If everything is secret, only its kind and name remain.
+ * @param isOthers the fields that the source lacks are those of the API server and of others, and not of an earlier render
+ */
+export function toldObject(object: KubeObject, secrecy: Secrecy, { isOthers = false } = {}): KubeObject {
+  const pair = { before: isOthers ? object : undefined, after: object };
+  const { after } = secrecy.mask(keyString(keyOf(object)), pair, object);
   if (isMap(after)) return after as KubeObject;
   const { name, namespace } = object.metadata;
   const metadata = {

@@ -31,5 +31,5 @@ export function soaked(wave: Wave, status: FleetRolloutStatus): string {
   )
     return '-';
   const isCurrent = wave.number === status.wave && status.state !== 'Completed';
-  return `${isCurrent ? limitText((now - healthyFrom) * 1000) : wave.soak} of ${wave.soak}`;
+  return `${isCurrent ? limitText(Math.floor(now - healthyFrom) * 1000) : wave.soak} of ${wave.soak}`;
 }

@@ -1098,6 +1098,9 @@ spec:
                       hasNewer:
                         type: boolean
                         description: It has had a commit since it was held, so production resumes only at a named revision.
+                      isPaused:
+                        type: boolean
+                        description: A pause holds it, until a resume without an application.
                       hasHotfix:
                         type: boolean
                         description: Only format 7 has written it.

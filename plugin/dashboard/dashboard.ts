@@ -24,7 +24,10 @@ export const dashboard: Command = async (call) => {
   // V8 would answer a burst of events with 70 MiB more heap, and this command runs for hours.
   setFlagsFromString('--semi-space-growth-factor=1');
   setFlagsFromString('--heap-growing-percent=30');
-  return await whileConnected(call, async (session, signal) => {
+  // The watches would keep the process alive after a failure, such as a port that is in use.
+  const ending = new AbortController();
+  return await whileConnected(call, async (session, interrupted) => {
+    const signal = AbortSignal.any([interrupted, ending.signal]);
     const path = await pathOf(session, name);
     const watched = await Watched.open(session, flags.allNamespaces ? undefined : flags.namespace, {
       signal,
@@ -65,7 +68,7 @@ export const dashboard: Command = async (call) => {
       server.closeAllConnections();
       await watched.ended();
     }
-  });
+  }).finally(() => ending.abort());
 };
 
 /** `release/shop` becomes `/releases/apps/shop`. @throws CliProblem if it does not exist */

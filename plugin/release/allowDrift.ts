@@ -23,7 +23,7 @@ import { span } from '../../client/text/span.ts';
 import { printable } from '../../client/text/text.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { objectText, outputOf } from '../cli/printObjects.ts';
-import { namedObject } from './namedObject.ts';
+import { namedObject } from '../../client/act/namedObject.ts';
 import { checkPaths, pointerOf } from './editedPaths.ts';
 
 const WAIT_MS = 60_000;

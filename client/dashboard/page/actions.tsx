@@ -54,8 +54,8 @@ export function Actions({
 
 /** Without the right, the button says which one is missing, and the command can be copied for somebody who has it. */
 function Action({ offer, page, ask }: { offer: Offer; page: Page; ask: () => void }) {
-  const hint =
-    hello.value?.isReadOnly === true ? 'Started with --read-only' : page.lacks && `Needs: ${page.lacks}`;
+  const lacks = page.lacks ?? offer.lacks;
+  const hint = hello.value?.isReadOnly === true ? 'Started with --read-only' : lacks && `Needs: ${lacks}`;
   const isOff = hint !== undefined || !isLive.value;
   return (
     <>
@@ -64,7 +64,7 @@ function Action({ offer, page, ask }: { offer: Offer; page: Page; ask: () => voi
         {offer.asks !== undefined && '…'}
         {hint !== undefined && <small>{hint}</small>}
       </button>
-      {page.lacks !== undefined && (
+      {lacks !== undefined && (
         <button
           type="button"
           class="plain"

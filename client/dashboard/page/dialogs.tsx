@@ -65,7 +65,9 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
   const result = useSignal<ActionResult | undefined>(undefined);
   const isBusy = useSignal(false);
   const { wish, label, next, asks = [], typed, preview: compared, moves, basis } = offer.value;
-  const found = usePreview(wish, compared, `${generation.value} ${basis}`);
+  const compares = usePreview(wish, compared, `${generation.value} ${basis}`);
+  const isInVain = compares?.isAbandoned === true && wish.force !== true && wish.verb !== 'release unpin';
+  const found = isInVain ? { changed: [], deleted: 0 } : compares;
   const complete = {
     ...filled(offer.value, version.value, reason.value),
     ...(isForced.value && { force: true }),
@@ -79,14 +81,25 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
     if (result.value.ok) close();
     if (result.value.isStale === true) showNewFacts();
   };
+  const offeredNow = (): Offer | undefined =>
+    // What is pruned is checked by its UID.
+    wish.verb === 'release prune'
+      ? asked
+      : detail.value?.offers.find((one) => one.label === label && one.wish.application === wish.application);
   /** The page may have changed since the dialog opened: it asks again with what is true now. */
   const showNewFacts = (): void => {
-    const current = detail.value?.offers.find((one) => commandText(one.wish) === commandText(wish));
-    if (current === undefined)
+    const now = offeredNow();
+    if (now === undefined)
       result.value = { ok: false, text: `${wish.name} has changed, and "${label}" is not offered any more.` };
-    offer.value = current ?? offer.value;
+    offer.value = now ?? offer.value;
     generation.value = detail.value?.generation ?? '';
   };
+  // The refusal can arrive before the page has the new revision.
+  const isOffered =
+    result.value?.offered !== undefined && offeredNow()?.wish.version === result.value.offered;
+  useEffect(() => {
+    if (isOffered) showNewFacts();
+  }, [isOffered]);
   const deleted = found?.deleted ?? 0;
   return (
     <Dialog
@@ -95,6 +108,11 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
     >
       <form onSubmit={(event) => void submit(event)}>
         {compared !== undefined && <Changed preview={found} />}
+        {compares?.isAbandoned === true && (
+          <p>
+            The source still has the version that has failed{isInVain ? '' : ', and this applies it again'}.
+          </p>
+        )}
         <p>{next}</p>
         {moves !== undefined && <Moves key={`${generation.value} ${basis}`} wish={wish} title={moves} />}
         {asks.includes('version') && <Field label="Version" value={version} isRequired />}

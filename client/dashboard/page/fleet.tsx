@@ -1,7 +1,7 @@
 import type { FleetPage } from '../protocol.ts';
 import { Actions } from './actions.tsx';
 import { FleetWaves, MemberLink, Members } from './members.tsx';
-import { grouped, Gone, Link, Said, Since, State } from './parts.tsx';
+import { grouped, Gone, Link, Pods, Said, Since, State } from './parts.tsx';
 import { fleet, gone } from './state.ts';
 
 export function Fleet() {
@@ -24,7 +24,7 @@ function Page({ page }: { page: FleetPage }) {
         </span>
       </nav>
       <section class="verdict" aria-label="State">
-        <State state={row.state} />
+        <State state={row.state} pods={troubles.find(({ pods }) => pods?.isFailing === true)?.pods} />
         <div>
           <Said as="h1" text={row.summary} />
           {set !== undefined && (
@@ -33,10 +33,10 @@ function Page({ page }: { page: FleetPage }) {
               has all applications and their actions. Below is only the latest rollout.
             </p>
           )}
-          {troubles.map(({ member, text }) => (
+          {troubles.map(({ member, text, pods }) => (
             <p key={text}>
               <MemberLink page={page} name={member} />
-              {text.slice(member.length)}
+              {text.slice(member.length)} <Pods pods={pods} />
             </p>
           ))}
           {then !== undefined && <p class="then">then: {then}</p>}

@@ -2,6 +2,7 @@ import { keyString, type ObjectKey } from '../../../api/object.ts';
 import type { Events, ReleasePage, Row } from '../protocol.ts';
 import { Command, Fold, grouped, Short, Since, useAnswer } from './parts.tsx';
 import { eventsOf, liveObjectsOf, yamlOf } from './server.ts';
+import { now } from './state.ts';
 
 /** The objects that exist now. They are open for a person who cannot see the YAML of a version. */
 export function Live({ page }: { page: ReleasePage }) {
@@ -17,7 +18,12 @@ export function Live({ page }: { page: ReleasePage }) {
 
 function List({ page: { row, history, waves } }: { page: ReleasePage }) {
   const { namespace, name } = row;
-  const progress = [history[0]?.renderRef, ...waves.map(({ applied }) => applied)].join();
+  const progress = [
+    row.version,
+    row.state,
+    history[0]?.renderRef,
+    ...waves.map(({ applied }) => applied),
+  ].join();
   const found = useAnswer(() => liveObjectsOf({ namespace, name }), [progress]);
   if (found === undefined) return <p class="note">Reading …</p>;
   if ('ok' in found) return <p class="note">{found.text}</p>;
@@ -54,7 +60,7 @@ function List({ page: { row, history, waves } }: { page: ReleasePage }) {
   );
 }
 
-/** The events of an object and of its pods, and its YAML. @param facts the events are read again when this changes */
+/** The events of an object and of its pods, and its YAML. @param facts they are read again when this changes */
 export function LiveObject({
   row: { namespace, name },
   object,
@@ -76,7 +82,7 @@ export function LiveObject({
       )}
       {(object.kind !== 'Secret' || object.group !== '') && (
         <Fold title="Live YAML" isOpen={false}>
-          <Yaml query={query} name={object.name} />
+          <Yaml query={query} name={object.name} facts={facts} />
         </Fold>
       )}
     </>
@@ -101,10 +107,21 @@ function EventList({ name, events }: Events & { name: string }) {
   );
 }
 
-function Yaml({ query, name }: { query: Record<string, string>; name: string }) {
+function Yaml({ query, name, facts }: { query: Record<string, string>; name: string; facts: string }) {
+  const read = useAnswer(
+    async () => ({ ...(await yamlOf(query)), at: new Date(now()).toISOString() }),
+    [facts],
+  );
   return (
-    <pre tabIndex={0} aria-label={`Live YAML of ${name}`}>
-      {useAnswer(() => yamlOf(query), [])?.text ?? 'Reading …'}
-    </pre>
+    <>
+      <pre tabIndex={0} aria-label={`Live YAML of ${name}`}>
+        {read?.text ?? 'Reading …'}
+      </pre>
+      {read?.ok === true && (
+        <p class="note">
+          Read <Since time={read.at} /> ago
+        </p>
+      )}
+    </>
   );
 }

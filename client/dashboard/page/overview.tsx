@@ -19,6 +19,7 @@ export function Overview() {
     <main>
       <p class="counts">
         {countText(value.counts, () => true)}
+        {value.undecided > 0 && ` · ${value.undecided} with objects that wait for you`}
         <label class="order">
           <input
             type="checkbox"
@@ -28,8 +29,9 @@ export function Overview() {
           By cluster
         </label>
       </p>
-      <Sets />
+      <Sets areReady={false} />
       {isByCluster.value ? <Lanes /> : <Rows order={value.order} counts={value.counts} />}
+      <Sets areReady />
       {value.more > 0 && (
         <p class="counts">
           <button type="button" onClick={() => (more.value += 1)}>
@@ -63,7 +65,8 @@ function layoutOf(order: readonly string[]): { urgent: Placed; quiet: Placed; id
     const row = rows.value[key];
     return row === undefined ? [] : [[key, row] as const];
   });
-  const isQuiet = ({ state, editedUntil }: RowData): boolean => QUIET.has(state) && editedUntil === undefined;
+  const isQuiet = ({ state, editedUntil, undecided }: RowData): boolean =>
+    QUIET.has(state) && (editedUntil ?? undecided) === undefined;
   const urgent = all.filter(([, row]) => !isQuiet(row));
   const quiet = all.filter(([, row]) => isQuiet(row));
   return { urgent, quiet, id: `${urgent.length} ${all.map(([key]) => key).join()}` };
@@ -153,6 +156,11 @@ function Row({ row }: { row: RowData }) {
         {cause !== undefined && (
           <span class="cause">
             <Short text={cause} />
+          </span>
+        )}
+        {row.undecided !== undefined && (
+          <span class="cause">
+            {row.undecided === 1 ? '1 removed object waits' : `${row.undecided} removed objects wait`} for you
           </span>
         )}
         {editedUntil !== undefined && (

@@ -55,6 +55,7 @@ function Page({ page }: { page: ReleasePage }) {
             <Said key={line} text={line} />
           ))}
           {row.cause !== undefined && <Said text={row.cause} />}
+          {page.pin !== undefined && row.state !== 'Pinned' && <Said text={page.pin} />}
           {podLine !== undefined && <Said text={podLine} />}
           {lastLine !== undefined && <pre class="last">{lastLine}</pre>}
           {page.signature !== undefined && (
@@ -81,6 +82,7 @@ function Page({ page }: { page: ReleasePage }) {
         )}
       </section>
       <Actions page={page} compare={page.compared === undefined ? undefined : compare} />
+      {page.waiting.length > 0 && <Waiting page={page} />}
       {edits.length > 0 && <Edits edits={edits} />}
       {member !== undefined && <Member member={member} />}
       <section aria-label="Waves" id="waves">
@@ -110,6 +112,22 @@ function Page({ page }: { page: ReleasePage }) {
         <Changes page={page} between={between.value} close={() => (between.value = undefined)} />
       )}
     </main>
+  );
+}
+
+function Waiting({ page }: { page: ReleasePage }) {
+  return (
+    <section aria-label="Not deleted yet">
+      <h2>Not deleted yet</h2>
+      {page.waiting.map(({ text, offer }) => (
+        <div key={text}>
+          <Said text={text} />
+          {offer !== undefined && (
+            <Actions page={{ ...page, offers: [offer] }} application={offer.wish.object ?? ''} />
+          )}
+        </div>
+      ))}
+    </section>
   );
 }
 
@@ -184,7 +202,9 @@ function Troubled({ row, object }: { row: Row; object: TroubledObject }) {
           {logs.join('\n')}
         </pre>
       )}
-      {isOpen.value && <LiveObject row={row} object={object} facts={[message, ...pods].join()} />}
+      {isOpen.value && (
+        <LiveObject row={row} object={object} facts={[row.version, message, ...pods].join()} />
+      )}
       <Command text={command} />
     </details>
   );

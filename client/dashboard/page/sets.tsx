@@ -6,17 +6,19 @@ import { Command, Fold, Gone, Link, Pods, Said, Short, State } from './parts.tsx
 import { gone, here, set, sets } from './state.ts';
 
 /** Each ReleaseSet as a grid. One that is not ready is open. */
-export function Sets() {
-  return sets.value.map((one) => (
-    <div class="rows" key={`${one.namespace}/${one.name}`}>
-      <Fold title={<Title grid={one} />} isOpen={!one.isReady}>
-        <Grid grid={one} />
-        <p class="more">
-          <Link to={`/sets/${one.namespace}/${one.name}`}>Open the set {one.name}</Link>
-        </p>
-      </Fold>
-    </div>
-  ));
+export function Sets({ areReady }: { areReady: boolean }) {
+  return sets.value
+    .filter(({ isReady }) => isReady === areReady)
+    .map((one) => (
+      <div class="rows" key={`${one.namespace}/${one.name}`}>
+        <Fold title={<Title grid={one} />} isOpen={!one.isReady}>
+          <Grid grid={one} />
+          <p class="more">
+            <Link to={`/sets/${one.namespace}/${one.name}`}>Open the set {one.name}</Link>
+          </p>
+        </Fold>
+      </div>
+    ));
 }
 
 /** One set: what it waits for, its applications, and its grid. */

@@ -1,6 +1,6 @@
 import { keyString } from '../../../api/object.ts';
 import type { PodLine, ReleasePage, WaveLine, WaveObject } from '../protocol.ts';
-import { Fold, grouped, Left, useAnswer } from './parts.tsx';
+import { Fold, grouped, Left, Since, useAnswer } from './parts.tsx';
 import { podsOf } from './server.ts';
 
 /** Objects of a wave that are in view at first. */
@@ -79,6 +79,12 @@ function Wave({ page, wave }: { page: ReleasePage; wave: WaveLine }) {
             <>
               {', '}
               <Left until={gate.until} />
+            </>
+          )}
+          {state === 'waits' && gate?.since !== undefined && gate.until === undefined && (
+            <>
+              {' for '}
+              <Since time={gate.since} />, without a time limit
             </>
           )}
         </p>

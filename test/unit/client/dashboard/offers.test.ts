@@ -21,7 +21,7 @@ test('A rollout that waits for an approval offers it first, for its version and 
   const first = (status: object) => {
     const rollout = {
       metadata: { uid: 'u' },
-      spec: { version: '2', completedBefore: true },
+      spec: { version: '2', completedBefore: true, waves: [{}, { name: 'eu', members: 3 }] },
       status,
     } as FleetRollout;
     return fleetOffers({ metadata: { name: 'kura' } } as Fleet, rollout, [])[0];
@@ -30,6 +30,8 @@ test('A rollout that waits for an approval offers it first, for its version and 
   expect(first(waiting)).toMatchObject({ wish: { verb: 'fleet approve', version: '2' }, asks: ['reason'] });
   expect(first({ ...waiting, wave: 2, approved: [1] })?.basis).not.toBe(first(waiting)?.basis);
   expect(first({ ...waiting, waiting: { for: 'Soak' } })?.label).toBe('Pause');
+  expect(first(waiting)?.next).toContain('Wave 1 (eu, 3 members)');
+  expect(first({ ...waiting, mode: 'Expedited' })?.next).toContain('all members up to the next approval');
   expect(first({ ...waiting, state: 'Paused' })?.label).toBe('Resume wave 1');
 });
 

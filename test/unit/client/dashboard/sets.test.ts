@@ -51,3 +51,12 @@ test.each([
   );
   expect(commands.map((line) => /fleet (.*) -n shop --application cart/.exec(line)?.[1])).toEqual(wanted);
 });
+
+test('A pause that has outlasted its rollout can still be ended', () => {
+  const [first] = setOffers(
+    setWith('RolloutStopped', { state: 'Stopped', isPaused: true }),
+    { metadata } as Fleet,
+    undefined,
+  );
+  expect([first?.label, first?.wish.application]).toEqual(['End the pause', undefined]);
+});

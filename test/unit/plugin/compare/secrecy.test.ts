@@ -175,3 +175,47 @@ test('the annotations of an exported Secret show neither its values nor earlier 
   expect(shown).not.toContain('hunter');
   expect(shown).toContain('payments');
 });
+
+const secretYaml = (password: string) =>
+  `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  password: ${password}\n`;
+const childWith = (inline: string) => ({
+  apiVersion: 'a/v1',
+  kind: 'Release',
+  metadata: { name: 'child' },
+  spec: { source: { inline } },
+});
+
+test.each<[string, (password: string) => object]>([
+  [
+    'an inline source',
+    (password) => childWith(`kind: ConfigMap\ndata: {a: b}\n---\n${secretYaml(password)}`),
+  ],
+  ['the source of a grandchild', (password) => childWith(JSON.stringify(childWith(secretYaml(password))))],
+  [
+    'a list',
+    (password) =>
+      childWith(JSON.stringify({ kind: 'List', items: [{ kind: 'Secret', data: { password } }] })),
+  ],
+  ['a text that is no YAML', (password) => childWith(`${secretYaml(password)}{{ end`)],
+  ['a script', (password) => childWith(`cat <<E "kind":"Secret","data":"${password}"`)],
+  [
+    'the values of a chart',
+    (password) => ({ spec: { values: { extra: [{ kind: 'Secret', stringData: { password } }] } } }),
+  ],
+])('The value of a Secret in %s is hidden, and its change is still seen', (_, objectWith) => {
+  const [before, after] = ['hunter-one', 'hunter-two'].map((password) => ({
+    ...childWith(''),
+    ...objectWith(password),
+  }));
+  const shown = JSON.stringify(
+    new Secrecy({ secrets: [], blind: undefined }).mask('', { before, after }, after as KubeObject),
+  );
+  expect([shown.includes('hunter'), shown.includes('(hidden, after)')]).toEqual([false, true]);
+});
+
+test('An inline source that only names a Secret stays as it is', () => {
+  const after = childWith('kind: ConfigMap\ndata: {a: b}\n---\nvariablesFrom: [{kind: Secret, name: db}]\n');
+  expect(
+    new Secrecy({ secrets: [], blind: undefined }).mask('', { before: undefined, after }, after).after,
+  ).toEqual(after);
+});

@@ -1,7 +1,6 @@
-import { describe, storeKey, type ObjectKey, type ObjectMeta } from '../../api/object.ts';
+import { describe, type ObjectKey, type ObjectMeta } from '../../api/object.ts';
 import { closest, firstLines } from '../../api/text.ts';
-import { CliProblem, usageProblem } from '../../client/base/problem.ts';
-import { nameText } from '../cli/printObjects.ts';
+import { CliProblem, usageProblem } from '../base/problem.ts';
 
 /** Those of kubectl, for the kinds that are edited most. */
 const SHORT_NAMES: Readonly<Record<string, string>> = {
@@ -49,7 +48,7 @@ export function namedObject(
   if (first !== undefined)
     throw new CliProblem(`${text} stands for ${found.length} objects of Release ${release}`, {
       why: firstLines(found, NAMED, describe),
-      hints: [`name the namespace and the group, as in ${storeKey({ ...first, name: nameText(first) })}`],
+      hints: [`name the namespace and the group, as in ${fullName(first)}`],
     });
   const nearName = closest(
     name,
@@ -73,6 +72,17 @@ function isOfType({ group, kind }: ObjectKey, type: string): boolean {
   const singular = kind.toLowerCase();
   const words = [singular, `${singular}s`, `${singular}es`, singular.replace(/y$/, 'ies'), SHORT_NAMES[kind]];
   return words.includes(word) && (rest.length === 0 || rest.join('.') === group);
+}
+
+/** The shortest word that `namedObject` takes for this one of the entries. */
+export function wordFor(key: ObjectKey, entries: readonly ObjectKey[]): string {
+  return entries.filter((one) => shortName(one) === shortName(key)).length > 1
+    ? fullName(key)
+    : shortName(key);
+}
+
+function fullName({ group, kind, namespace, name }: ObjectKey): string {
+  return [namespace, [kind.toLowerCase(), group].filter(Boolean).join('.'), name].filter(Boolean).join('/');
 }
 
 function shortName({ kind, name }: ObjectKey): string {
