@@ -108,6 +108,7 @@ const spec = object(
 const status = object('Observed state of the cluster; written only by the controller.', {
   ...commonStatus,
   ...leaseStatus,
+  server: optional(string('Address at which the cluster’s API server has last answered.', 2048)),
   serverVersion: optional(string('Version of the cluster’s API server.', 128)),
   user: optional(string('With an identity: the user that the cluster knows the controller as.', 1024)),
   releases: optional(integer('Number of Releases on this cluster.')),

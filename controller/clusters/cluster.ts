@@ -61,7 +61,7 @@ export function clusterStatus(
   const { generation = 0 } = metadata;
   const at = timestamp(now);
   // While the cluster does not answer, the last contact shows since when.
-  const { serverVersion, latencyMilliseconds, user } = found.reason === 'Connected' ? found : before;
+  const { server, serverVersion, latencyMilliseconds, user } = found.reason === 'Connected' ? found : before;
   const lastContact = found.reason === 'Connected' ? at : before.lastContact;
   const observed = {
     status: CLUSTER_REASONS[found.reason].status,
@@ -72,6 +72,6 @@ export function clusterStatus(
     observedGeneration: generation,
     conditions: withCondition(before.conditions ?? [], 'Ready', observed, { now: at, generation }),
     releases,
-    ...defined({ secret, user, serverVersion, lastContact, latencyMilliseconds }),
+    ...defined({ secret, user, server, serverVersion, lastContact, latencyMilliseconds }),
   };
 }

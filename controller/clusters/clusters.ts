@@ -21,6 +21,7 @@ import { HOME, type Services } from '../run/services.ts';
 import { clusterStatus, holdCluster, releaseCluster, releaseFormerSecret } from './cluster.ts';
 import { findKubeconfig, KubeconfigError } from '../../apply/cluster/kubeconfig.ts';
 import {
+  addressOf,
   type ClusterAccess,
   ClusterConnection,
   Connector,
@@ -223,8 +224,8 @@ export class Clusters {
     const cluster = this.#clusterOf(release);
     if (key === undefined || (cluster !== undefined && isHomeCluster(cluster))) return HOME;
     if (cluster === undefined) return clusterOf(release);
-    const { server } = this.#links.get(key)?.connection ?? {};
-    return server === undefined ? key : (URL.parse(server)?.href.replace(/\/+$/, '') ?? server);
+    // Without a connection, as in another shard or while its Secret is replaced, it is where it has last answered.
+    return addressOf(this.#links.get(key)?.connection?.server) ?? cluster.status?.server ?? key;
   }
 
   /** See Others.sharesTarget. */

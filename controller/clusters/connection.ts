@@ -227,6 +227,8 @@ export class ClusterConnection {
 /** The API server answered. */
 export interface Connected {
   reason: 'Connected';
+  /** See `addressOf`. */
+  server?: string | undefined;
   serverVersion: string;
   latencyMilliseconds: number;
   /** Set for an identity, whose user depends on the settings of the target. */
@@ -240,6 +242,12 @@ export interface NotConnected {
 }
 
 export type ProbeResult = Connected | NotConnected;
+
+/** One spelling of the URL of a server, without a login. */
+export function addressOf(server: string | undefined): string | undefined {
+  const url = URL.parse(server ?? '');
+  return url === null ? undefined : (url.origin + url.pathname).replace(/\/+$/, '').slice(0, 2048);
+}
 
 /** Short, because the API server answers `/version` from memory. */
 const TIMEOUT_MS = 10_000;
@@ -258,6 +266,7 @@ async function probe(
     const { body } = await transport.request({ ...request, path: '/version' });
     return {
       reason: 'Connected',
+      server: addressOf(server),
       serverVersion: serverVersionOf(body),
       latencyMilliseconds: Math.round(performance.now() - startedAt),
       user: access !== undefined && 'config' in access ? await userOf(transport, signal) : undefined,

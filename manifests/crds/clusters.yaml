@@ -222,6 +222,10 @@ spec:
                   type: string
                   description: The Lease of the controller that writes this status, as namespace/name; empty if it runs without leader election.
                   maxLength: 317
+                server:
+                  type: string
+                  description: Address at which the cluster’s API server has last answered.
+                  maxLength: 2048
                 serverVersion:
                   type: string
                   description: Version of the cluster’s API server.

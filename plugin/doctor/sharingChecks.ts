@@ -41,7 +41,7 @@ export const SHARING_CHECKS: Readonly<Record<string, Check>> = {
         [
           'if the team may use it:',
           `kubectl convoy cluster add ${name} -n ${namespace} --target-context CONTEXT --team ${team}`,
-          'That lets a deletion that waits go on. To remove the Release without its objects, set spec.deletionPolicy: Orphan.',
+          'That lets a deletion that waits go on. To remove the Release without its objects, set spec.syncPolicy.deletionPolicy: Orphan.',
         ],
       );
     });

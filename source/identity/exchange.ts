@@ -85,7 +85,7 @@ export async function ask(account: LoginAccount, question: Question): Promise<Re
     {
       isDenial:
         [401, 403].includes(answer.status) ||
-        typeof ofVault === 'string' ||
+        (typeof ofVault === 'string' && VAULT_DENIES.test(ofVault)) ||
         [code, find('/error')].some((one) => DENIED.test(String(one))),
     },
   );
@@ -94,6 +94,10 @@ export async function ask(account: LoginAccount, question: Question): Promise<Re
 /** Some services answer so with the status 400. */
 const BUSY = /Throttl|LimitExceeded|TooManyRequests|IDPCommunication/;
 const DENIED = /^(?:AccessDenied|invalid_grant|invalid_client|invalid_target|unauthorized_client)/;
+
+/** Vault answers with the status 400 also if it cannot read the keys of the issuer. */
+const VAULT_DENIES =
+  /could not be found|invalid (?:role name|audience|subject)|not authorized|does not match/;
 
 /** By the code of a refusal, or the text of one from Vault. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [

@@ -36,7 +36,7 @@ export async function movedTo(
     const allowed = belowGit(sharedFor, address);
     if (allowed !== undefined) return allowed;
     throw failed(
-      `it has moved to ${address.slice(0, 500)}, which is outside the url of its login: set the URL to that address`,
+      `it has moved to ${address.slice(0, 500)}, which is outside ${sharedFor}, the url of its login: set the URL to that address, and give it a login if it needs one`,
     );
   } catch (error) {
     throw error instanceof NoResponse ? failed(`${error.message}: check the URL and the network`) : error;

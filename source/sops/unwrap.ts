@@ -59,10 +59,15 @@ export function unwrapWithSecret(envelope: Envelope, secret: KeySecret): Promise
           part,
           asAccount,
         );
-      return () => identity.loginFor(recipient).use(open, (error) => error instanceof SourceError);
+      return () => identity.loginFor(recipient).use(open, isRejection);
     });
     return await firstKey([...attempts, ...ofIdentity], () => lackOf(envelope, secret.from));
   });
+}
+
+/** A service that hangs has rejected nothing. Its error has the limit as its cause. */
+function isRejection(error: unknown): boolean {
+  return error instanceof SourceError && error.cause === undefined;
 }
 
 /** The kinds of keys that a server has, which may hang. */
@@ -241,7 +246,7 @@ async function runConfined(
       tunnel.problem ?? reasonIn(error, [...Object.values(own), files['azure.token']?.toString() ?? '']);
     throw new SourceError(
       `${asked.join(' or ') || 'sops'} does not open the key of a SOPS file: ${why}: check the server, and ${lacks}`,
-      { retryable: true },
+      { retryable: true, cause: error.limit },
     );
   } finally {
     tunnel.close();

@@ -94,8 +94,8 @@ export function bindingsFor(namespace: string, grant: Grant): KubeObject[] {
 }
 
 /** The bindings that other grants would have given to the Releases. */
-export function otherGrants({ grants }: Access): KubeObject[] {
-  return [...grants].flatMap(([namespace, grant]) => replacedBindings(grant, [namespace], SETTINGS));
+export function otherGrants(namespace: string, grant: Grant): KubeObject[] {
+  return replacedBindings(grant, [namespace], SETTINGS);
 }
 
 /** One for each Cluster, so that a shared binding shows who still needs it. */

@@ -19,7 +19,7 @@ import {
 } from '../../../client/session/session.ts';
 import { NEVER } from '../../../runtime/time/clock.ts';
 import { span } from '../../../client/text/span.ts';
-import { type Access, ACCOUNT_NAMESPACE, accountName } from './access.ts';
+import { type Access, ACCESS_LABEL, ACCOUNT_NAMESPACE, accountName } from './access.ts';
 import { grantsAfter, namespacesIn, readPresent } from './grants.ts';
 import { count } from '../../../api/text.ts';
 import {
@@ -34,7 +34,9 @@ import { ChangedMeanwhile, type Entry, Home, notesOf, type Registered } from './
 import { type Address, kubeconfigText, requireHttps } from './kubeconfig.ts';
 import { loginOf, trustLines } from './identity.ts';
 import { textOf } from '../../../client/lines/text.ts';
-import { Target } from './target.ts';
+import { type Kept, Target } from './target.ts';
+import { describe, keyOf } from '../../../api/object.ts';
+import { INSTALLER } from '../../install/objects.ts';
 
 const DEFAULT_TIMEOUT_MS = 120_000;
 
@@ -50,6 +52,8 @@ interface Plan {
   /** What an identity needs. */
   trust: string[];
   earlierUser: string | undefined;
+  /** The teams whose grant this run sets. */
+  named: ReadonlySet<string>;
 }
 
 /**
@@ -105,7 +109,7 @@ async function planOf(
     await requireTargetRights(there, served);
     return {
       target: await uidOf(there, ACCOUNT_NAMESPACE),
-      present: await readPresent(there.client, account, served),
+      present: await readPresent(there.client, { account, cluster: before.cluster }, served),
     };
   });
   const isKnown =
@@ -115,7 +119,11 @@ async function planOf(
   const grant =
     flags.grant ??
     (isKnown ? undefined : await askedGrant(call, [...new Set([namespace, ...flags.teams])].join(', ')));
-  const { grants, unasked } = grantsAfter(before.cluster, present, { namespace, teams: flags.teams, grant });
+  const { grants, named, unasked } = grantsAfter(before.cluster, present, {
+    namespace,
+    teams: flags.teams,
+    grant,
+  });
   requireUsable(home, before, { ...usable, unasked });
   const kept = noted.target === target && flags.server === undefined ? noted : undefined;
   const address = {
@@ -146,6 +154,7 @@ async function planOf(
     entry: { login, key, target, origin, labels, namespaces, grants },
     trust,
     earlierUser: present.user,
+    named,
     access: { account, grants, users },
   };
 }
@@ -159,6 +168,7 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
   const token = `${access.account}-${entry.key}`;
   call.io.stdout.write(textOf(plan.trust));
   const steps = new Steps(call);
+  const kept: Kept[] = [];
   try {
     await home.register(before, { ...entry, text: '' }, { dryRun: true });
     await onTarget(call, () => target.grant({ dryRun: true }));
@@ -167,10 +177,7 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
     await steps.run('Accounts', (note) =>
       onTarget(call, async () => {
         await target.grant({ dryRun: false });
-        for (const binding of await target.withdrawOtherGrants())
-          call.io.stderr.write(
-            `Warning: Releases keep the rights of ${binding}: another Cluster or tool has granted them.\n`,
-          );
+        kept.push(...(await target.withdrawOtherGrants(plan.named)));
         await target.untilAllowed(note);
         return `for the Releases of ${count(access.grants.size, 'namespace')}`;
       }),
@@ -202,8 +209,30 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
   } catch (error) {
     throw timeout.aborted && !(error instanceof CliProblem) ? tooLate(home, timeoutMs) : error;
   }
+  if (kept.some(({ team }) => plan.named.has(team))) throw notLowered(plan, kept);
+  for (const one of kept) call.io.stderr.write(`Warning: ${keptText(one)}.\n`);
   call.io.stdout.write(closingText(plan));
   return 0;
+}
+
+function keptText({ team, binding, holders }: Kept): string {
+  const who = holders.map((one) => (one === INSTALLER ? 'the Convoy of that cluster' : `the account ${one}`));
+  return `Releases in ${team} keep the rights of ${describe(keyOf(binding))}, which ${who.join(' and ') || 'another tool'} has granted`;
+}
+
+function notLowered({ home: { at } }: Plan, kept: readonly Kept[]): CliProblem {
+  const accounts = new Set(kept.flatMap(({ holders }) => holders).filter((one) => one !== INSTALLER));
+  const kinds = 'serviceaccounts,secrets,roles,rolebindings,clusterroles,clusterrolebindings';
+  return new CliProblem(`Cluster ${at.name} is connected, but a team may do more than its grant says`, {
+    why: kept.map(keptText),
+    hints: [
+      'a team has one ServiceAccount there, so give it the same grant in the other Cluster or installation',
+      ...[...accounts].map(
+        (one) =>
+          `if no Cluster uses ${one} any more, as after a restore, revoke it on the target and repeat this command: kubectl delete ${kinds} -A -l ${ACCESS_LABEL}=${one}`,
+      ),
+    ],
+  });
 }
 
 /** A Cluster that existed gets its kubeconfig back. A new one stays, because its status shows when the target answers. */

@@ -8,7 +8,7 @@ import { listAt } from '../../../engine/objects/podSpec.ts';
 import { textAt } from '../../../engine/objects/pointer.ts';
 import type { KubeClient } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
-import { resourceOf } from '../../install/objects.ts';
+import { INSTALLER, resourceOf } from '../../install/objects.ts';
 import { bindingsFor, type Grants, managerOf } from './access.ts';
 
 const RBAC = 'rbac.authorization.k8s.io/v1';
@@ -31,28 +31,61 @@ export function namespacesIn(namespace: string, cluster: Cluster | undefined): s
   return [...new Set([namespace, ...namespaces.filter((one) => !one.endsWith('*')), ...granted])];
 }
 
+/**
+ * Who else needs a binding: the accounts of other Clusters, as long as they exist, and an installation of Convoy on the target.
+ * Other writers do not count, since a restore or `kubectl annotate` adds one.
+ */
+export async function otherHolders(
+  client: KubeClient,
+  { metadata: { managedFields = [] } }: KubeObject,
+  account: string,
+): Promise<string[]> {
+  const others = managedFields.flatMap(({ manager = '' }) =>
+    manager.startsWith(managerOf('convoy-')) && manager !== managerOf(account) ? manager : [],
+  );
+  const holders = await pMap(others, async (manager) => {
+    if (manager === INSTALLER) return INSTALLER;
+    const name = manager.slice(managerOf('').length);
+    return (await find(client, accountBinding(name))) === undefined ? [] : name;
+  });
+  return holders.flat();
+}
+
+export function isHeldBy({ metadata }: KubeObject, account: string): boolean {
+  return metadata.managedFields?.some(({ manager }) => manager === managerOf(account)) === true;
+}
+
+function accountBinding(name: string): KubeObject {
+  return { apiVersion: RBAC, kind: 'ClusterRoleBinding', metadata: { name } };
+}
+
+function find(client: KubeClient, object: KubeObject): Promise<KubeObject | undefined> {
+  return findLive(client, resourceOf(object), object.metadata);
+}
+
 export async function readPresent(
   client: KubeClient,
-  account: string,
+  { account, cluster }: { account: string; cluster: Cluster | undefined },
   namespaces: readonly string[],
 ): Promise<Present> {
-  const find = (object: KubeObject): Promise<KubeObject | undefined> =>
-    findLive(client, resourceOf(object), object.metadata);
   const grantIn = async (namespace: string): Promise<[string, Grant][]> => {
-    if (
-      (await find({ apiVersion: RBAC, kind: 'RoleBinding', metadata: { name: account, namespace } })) ===
-      undefined
-    )
-      return [];
+    const mayAct = { apiVersion: RBAC, kind: 'RoleBinding', metadata: { name: account, namespace } };
+    if ((await find(client, mayAct)) === undefined) return [];
+    // With `none`, its rights were made by hand.
+    const mayBeRestored = cluster?.spec?.grants?.[namespace] !== 'none';
     for (const grant of GRANTS)
-      for (const binding of bindingsFor(namespace, grant))
+      for (const binding of bindingsFor(namespace, grant)) {
+        const live = await find(client, binding);
+        if (live === undefined) continue;
         if (
-          (await find(binding))?.metadata.managedFields?.some(({ manager }) => manager === managerOf(account))
+          isHeldBy(live, account) ||
+          (mayBeRestored && (await otherHolders(client, live, account)).length === 0)
         )
           return [[namespace, grant]];
+      }
     return [[namespace, 'none']];
   };
-  const own = await find({ apiVersion: RBAC, kind: 'ClusterRoleBinding', metadata: { name: account } });
+  const own = await find(client, accountBinding(account));
   const user = listAt(own, ['subjects']).find((one) => textAt(one, '/kind') === 'User');
   const grants = new Map((await pMap(namespaces, grantIn, { concurrency: AT_ONCE })).flat());
   return { hasAccount: own !== undefined, user: textAt(user, '/name'), grants };
@@ -74,7 +107,7 @@ export function grantsAfter(
   cluster: Cluster | undefined,
   present: Present,
   { namespace, teams, grant }: Wish,
-): { grants: Grants; unasked: string[] } {
+): { grants: Grants; named: ReadonlySet<string>; unasked: string[] } {
   const recorded = new Map(Object.entries(cluster?.spec?.grants ?? {}));
   const listed = namespacesIn(namespace, cluster);
   // An earlier version has recorded none.
@@ -91,14 +124,19 @@ export function grantsAfter(
   );
   for (const one of named) grants.set(one, grant ?? (grants.get(namespace) === 'none' ? 'none' : 'edit'));
   // While the account exists, a name that was added by hand keeps the rights that it was given by hand.
-  const unknown = present.hasAccount ? [] : listed.filter((one) => !grants.has(one));
+  const prefixes = (cluster?.spec?.namespaces ?? []).filter(
+    (one) =>
+      one.endsWith('*') &&
+      ![...grants.keys()].some((team) => team !== namespace && listsNamespace([one], team)),
+  );
+  const unknown = present.hasAccount ? [] : [...listed.filter((one) => !grants.has(one)), ...prefixes];
   if (unknown.length > 0)
     throw new CliProblem(
       `Cluster ${cluster?.metadata.name ?? ''} in ${namespace} has no grant for ${unknown.join(', ')}`,
       {
         why: ['it lists them, but their Releases would have no rights with the new login'],
         hints: [
-          `name them with the smallest grant that they need, such as: --grant edit ${unknown.map((one) => `--team ${one}`).join(' ')}`,
+          `name them with the smallest grant that they need, such as: --grant edit ${unknown.map((one) => `--team ${one.replace('*', 'NAME')}`).join(' ')}`,
           'or remove them from spec.namespaces',
         ],
       },
@@ -109,5 +147,5 @@ export function grantsAfter(
       ? []
       : `${one} would get ${its} as spec.grants says, and has ${has ?? 'no rights'} there now`;
   });
-  return { grants, unasked };
+  return { grants, named, unasked };
 }

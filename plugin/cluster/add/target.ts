@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DEFAULTS } from '../../../api/limits.ts';
-import { describe, keyOf, type KubeObject } from '../../../api/object.ts';
+import type { KubeObject } from '../../../api/object.ts';
 import type { KubeClient, ObjectName } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
 import { NAMESPACES, SECRETS } from '../../../kube/resource.ts';
@@ -19,8 +19,17 @@ import {
   otherGrants,
 } from './access.ts';
 import type { Issued } from './kubeconfig.ts';
+import { isHeldBy, otherHolders } from './grants.ts';
 
 const POLL_MS = 200;
+
+/** A binding that gives a team more than its grant. */
+export interface Kept {
+  team: string;
+  binding: KubeObject;
+  /** See `otherHolders`. */
+  holders: string[];
+}
 
 /** What `cluster add` does on the cluster that is added. */
 export class Target {
@@ -48,24 +57,38 @@ export class Target {
       if (!(dryRun && created.has(object.metadata.namespace))) await this.#apply(object, dryRun);
   }
 
-  /** Takes back what an earlier run has granted. @returns the bindings that stay, because others have created them, too */
-  async withdrawOtherGrants(): Promise<string[]> {
-    const kept: string[] = [];
-    for (const binding of otherGrants(this.#access)) {
-      const { apiVersion, kind, metadata } = binding;
-      const at: ObjectName = metadata;
-      const live = await findLive(this.#client, resourceOf(binding), at);
-      if (live === undefined) continue;
-      const { managedFields = [], resourceVersion = '' } = live.metadata;
-      const isOurs = managedFields.some(({ manager }) => manager === this.#manager);
-      if (isOurs && managedFields.length === 1) {
-        await this.#client.delete(resourceOf(binding), at, { resourceVersion });
-        continue;
+  /**
+   * Takes back what an earlier run has granted.
+   * @param named the teams of this run, which also lose a binding that has no field of this Cluster, as after a restore
+   * @returns the bindings that stay, because others need them
+   */
+  async withdrawOtherGrants(named: ReadonlySet<string>): Promise<Kept[]> {
+    const { account, grants } = this.#access;
+    const kept: Kept[] = [];
+    for (const [team, grant] of grants)
+      for (const binding of otherGrants(team, grant)) {
+        const at: ObjectName = binding.metadata;
+        const live = await findLive(this.#client, resourceOf(binding), at);
+        if (live === undefined) continue;
+        const { managedFields = [], resourceVersion = '' } = live.metadata;
+        const holders = await otherHolders(this.#client, live, account);
+        const isOurs = isHeldBy(live, account);
+        if (holders.length === 0 && (isOurs || named.has(team))) {
+          await this.#client.delete(resourceOf(binding), at, { resourceVersion });
+          continue;
+        }
+        // Without our entry, the last Cluster that needs the binding can delete it.
+        const rest = managedFields.filter(({ manager }) => manager !== this.#manager);
+        const patch = { metadata: { resourceVersion, managedFields: rest } };
+        if (isOurs)
+          await this.#client.patch(
+            resourceOf(binding),
+            at,
+            { type: 'merge', patch },
+            { fieldManager: this.#manager },
+          );
+        if (grant !== 'cluster-admin') kept.push({ team, binding, holders });
       }
-      // Without our fields, the last Cluster that needs the binding can delete it.
-      if (isOurs) await this.#apply({ apiVersion, kind, metadata }, false);
-      kept.push(describe(keyOf(binding)));
-    }
     return kept;
   }
 

@@ -198,13 +198,56 @@ test('After a kill the Cluster has a valid token, and the next run leaves only i
   await ships(namespace, 'web');
 });
 
+test('A grant is lowered after its binding was annotated or restored, and the account of a lost Cluster is named', async () => {
+  const namespace = await createNamespace(home.api);
+  const [bindings, name] = [
+    '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings',
+    `convoy-deployer-${namespace}`,
+  ];
+  for (const change of [
+    () => target().kubectl('annotate', 'clusterrolebinding', name, 'seen=yes'),
+    () =>
+      target().kubectl(
+        'patch',
+        'clusterrolebinding',
+        name,
+        '--type=merge',
+        '-p',
+        '{"metadata":{"managedFields":[{}]}}',
+      ),
+  ]) {
+    await added(namespace, 'prod --grant cluster-admin');
+    await change();
+    await added(namespace, 'prod --grant edit');
+    expect(await namesAt(bindings, name)).toEqual([]);
+  }
+
+  await added(namespace, 'prod --grant cluster-admin');
+  const token = await stored(namespace);
+  await home.kubectl(
+    '-n',
+    namespace,
+    'annotate',
+    '--overwrite',
+    'secret/prod-kubeconfig',
+    'convoy.kumodo.io/origin=other',
+  );
+  const { code, stderr } = await add(namespace, 'prod --grant edit');
+  expect(code).toBe(1);
+  await target().kubectl(...(/kubectl (delete [^=]+=\S+)/.exec(stderr)?.[1] ?? '').split(/\s+/));
+  await added(namespace, 'prod --grant edit');
+  expect(await namesAt(bindings, name)).toEqual([]);
+  await expect.poll(() => works(token), { timeout: 30_000 }).toBe(false);
+});
+
 test('Two Clusters with one target keep their own tokens, and the last one takes a shared right back', async () => {
   const namespace = await createNamespace(home.api);
   const wide = (): Promise<string[]> =>
     namesAt('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', `deployer-${namespace}`);
   await added(namespace, 'prod --grant cluster-admin');
   await added(namespace, 'twin --grant cluster-admin');
-  expect((await added(namespace, 'twin --grant edit')).stderr).toContain('Releases keep the rights of');
+  const lowered = await add(namespace, 'twin --grant edit');
+  expect([lowered.code, lowered.stderr]).toEqual([1, expect.stringContaining('keep the rights of')]);
   expect(await tokensOf(namespace)).toHaveLength(2);
   await ships(namespace, 'web', `---\n{apiVersion: v1, kind: Namespace, metadata: {name: ${namespace}-b}}\n`);
   expect(await wide()).toHaveLength(1);

@@ -177,9 +177,10 @@ test('Twenty teams open no more watches than one', LONG_ONLY, async () => {
 });
 
 test.each([
-  ['one Cluster', 'prod'],
-  ['two Clusters at one address', 'admin'],
-])('An object moves to the Release of another namespace through %s', LONG_ONLY, async (_, cluster) => {
+  ['one Cluster', 'prod', false],
+  ['two Clusters at one address', 'admin', false],
+  ['two Clusters, of which that of the heir has lost its login', 'admin', true],
+])('An object moves to the Release of another namespace through %s', LONG_ONLY, async (_, cluster, isCut) => {
   const [platform, shop] = await Promise.all([newTeam(), newTeam()]);
   await shareWith(platform.namespace, shop.namespace);
   const spec = { kubeconfig: { secretRef: { name: 'prod' } }, namespaces: [platform.namespace] };
@@ -210,8 +211,21 @@ test.each([
   const before = await uidOf();
   await shop.create();
   await shop.is('OwnershipConflict');
+  const logIn = (name: string) =>
+    releases.cluster.kubectl(
+      '-n',
+      releases.namespace,
+      'patch',
+      'ccl',
+      'prod',
+      '--type=merge',
+      '-p',
+      JSON.stringify({ spec: { kubeconfig: { secretRef: { name } } } }),
+    );
+  if (isCut) await logIn('lost').then(() => shop.is('ClusterUnavailable'));
   await platform.delete();
   await platform.gone();
+  if (isCut) await logIn('prod');
   await shop.is('Applied');
   expect(await uidOf()).toBe(before);
   await shop.delete();

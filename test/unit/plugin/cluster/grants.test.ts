@@ -38,12 +38,16 @@ test.each<[string, Parameters<typeof after>, Given]>([
 });
 
 test('Rights that the target lacks are not given unasked', () => {
-  expect(after(clusterOf(EDIT), {}, [], 'edit')).toEqual([EDIT, ['shop', 'mail']]);
+  expect(after(clusterOf(EDIT, ['shop', 'mail']), {}, [], 'edit')).toEqual([EDIT, ['shop', 'mail']]);
   expect(after(clusterOf({ ...EDIT, shop: 'cluster-admin' }), EDIT)[1]).toEqual(['shop']);
 });
 
 test('After a rebuild, a listed team without a grant stops the run', () => {
-  expect(() => after(clusterOf(undefined), {}, ['shop'], 'edit')).toThrow('has no grant for mail');
+  expect(() => after(clusterOf(undefined), {}, ['shop'], 'edit')).toThrow('has no grant for mail, team-*');
+  expect(after(clusterOf(undefined, ['team-*']), {}, ['team-a'], 'edit')[0]).toEqual({
+    own: 'edit',
+    'team-a': 'edit',
+  });
 });
 
 test.each<[Given | undefined, string]>([
