@@ -84,3 +84,6 @@ export const GLOBAL_HEALTH_RULE_SET: KindDefinition = {
     AGE,
   ],
 };
+
+export const HEALTH_CAUSES = ['Paused', 'Settling', 'NoMetrics'] as const;
+export type HealthCause = (typeof HEALTH_CAUSES)[number];

@@ -405,6 +405,13 @@ const status = object('Observed state of the Fleet; written only by the controll
       empty: optional(integer('Those of readyUpdated that have no pods.')),
     }),
   ),
+  exceptions: optional(
+    list(
+      'After a completed rollout: why members lack the version, or are not ready with it.',
+      oneOf('One reason.', ['LeftOut', 'Unreachable', 'Failed', 'NotReady', 'RolledBack'] as const),
+      { maxItems: 5 },
+    ),
+  ),
   leftOut: optional(
     list(
       'The first members that are left out.',

@@ -1,4 +1,4 @@
-import { hasFailedDeleteHook } from '../../engine/hooks/chartHook.ts';
+import { failedDeleteHook } from '../../engine/hooks/chartHook.ts';
 import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
@@ -51,7 +51,7 @@ export async function requestSync(
   const asked: NewSyncRequest = { id: randomUUID(), force, ...(rerender === true && { rerender }), ...named };
   return await despiteConflicts(async () => {
     const release = await getRelease(session, name);
-    if (!hasFailedDeleteHook(release.status?.hooks)) rejectDeleted(release);
+    if (!failedDeleteHook(release.status?.hooks)) rejectDeleted(release);
     if (revision !== undefined) refuseRevision(release, revision);
     const decision = joinOrReplace(release.metadata.annotations?.[SYNC], handledIds(release), asked);
     if ('join' in decision) return { request: decision.join, joined: true, release };

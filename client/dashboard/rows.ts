@@ -6,7 +6,6 @@ import { count } from '../../api/text.ts';
 import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
 import { type ListedState, STATES, type StateName } from '../../engine/summary/listedState.ts';
-import { driftIn } from '../../engine/status/conditions.ts';
 import { readWaveStrategy } from '../../engine/waves/clusterWave.ts';
 import { failingText } from '../lines/fleetWhy.ts';
 import { type WhyReport, whyReport } from '../why/whyReport.ts';
@@ -22,6 +21,7 @@ import { hasOwnRevisions } from '../../engine/source/place.ts';
 import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
 import { waitsForUser } from '../../engine/status/unpruned.ts';
+import { isRolledBack } from '../../engine/rollout/verdicts.ts';
 
 const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */
@@ -98,8 +98,8 @@ export function shortRevision(revision = ''): string {
 
 /** Why the last version was rolled back. Its pods are gone, so only the status still knows. */
 export function rollbackCauses(release: Release): string[] {
-  const { state, message = '' } = release.status?.rollout ?? {};
-  if (state !== 'RolledBack' || release.spec.pin !== undefined || message === '') return [];
+  const { message = '' } = release.status?.rollout ?? {};
+  if (!isRolledBack(release) || message === '') return [];
   return message.split('\n').map((line) => shortDigest(printable(line)));
 }
 
@@ -116,7 +116,7 @@ function causeOf(
   const said = (why as Partial<Record<StateName, string>>)[state];
   if (said !== undefined) return { cause: printable(said) };
   if (!IN_TROUBLE.has(state)) {
-    const drift = driftIn(release.status?.conditions);
+    const { drift } = release.status ?? {};
     return drift === undefined ? {} : { cause: printable(drift) };
   }
   if (first !== undefined && isCausedBy(reason, 'Stage', 'Gate', 'Health', 'Assessment')) {

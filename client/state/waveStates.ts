@@ -12,6 +12,7 @@ import {
 import { ofRecord, waveHealth, waveProgress } from '../../engine/waves/health.ts';
 import { releaseCondition, readinessOf } from './readiness.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
+import { runsLastHealthy } from '../../engine/rollout/verdicts.ts';
 
 /** The progress of a wave. Times are in milliseconds since the epoch. */
 export type WavePhase =
@@ -62,7 +63,7 @@ export function waveStates(release: Release, entries: readonly InventoryEntry[],
     hasGates: release.spec.healthAssessment !== undefined,
     statuses: new Map(waveProgress(release.status ?? {}).map((wave) => [wave.number, wave])),
     stoppedBy: stopOf(release),
-    isRolledBack: isRolledBack(release),
+    isRolledBack: runsLastHealthy(release.status),
     now: now.getTime(),
   };
   return waves.map((wave, index) => waveState(wave, waves[index - 1], context));
@@ -100,16 +101,12 @@ function withoutObjects(release: Release): WaveState[] {
 /** The render that is applied or being applied. */
 export function currentRender(release: Release): string | undefined {
   const { lastHealthy, lastAttempted } = release.status ?? {};
-  return (isRolledBack(release) ? lastHealthy : lastAttempted)?.renderRef;
+  return (runsLastHealthy(release.status) ? lastHealthy : lastAttempted)?.renderRef;
 }
 
 /** The render whose objects are on the cluster: an earlier one while the current one waits or is rejected. */
 export function runningRender(release: Release): string | undefined {
   return release.status?.running?.renderRef ?? currentRender(release);
-}
-
-function isRolledBack({ status = {} }: Release): boolean {
-  return status.conditions?.find(({ type }) => type === 'Applied')?.reason === 'RolledBack';
 }
 
 /** Converts an inventory entry to the input of engine/waves. Health that was assessed for another render is ignored. */

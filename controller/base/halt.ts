@@ -1,5 +1,7 @@
 import type { AppliedReason, FailureStage, ReadyReason } from '../../api/conditions.ts';
 import type { ObjectKey } from '../../api/object.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { isAccessDenied } from '../../kube/refusal.ts';
 
 /**
  * What continues the Release after a halt, besides `spec.interval` (`resultOf` in controller/release/outcome/result.ts):
@@ -65,6 +67,10 @@ export class Halt extends Error {
     this.awaited = options.awaited;
     this.refused = options.refused ?? [];
     this.#failure = options.failure;
+  }
+
+  get lacksRights(): boolean {
+    return this.cause instanceof SourceError && isAccessDenied(this.cause.cause);
   }
 
   get failure(): string {

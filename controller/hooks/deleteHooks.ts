@@ -7,10 +7,9 @@ import { beginSync, hasPassed, type HookRecord } from '../../engine/hooks/sync.t
 import { planOf } from '../../engine/plan/plan.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import type { ReleaseRun } from '../run/run.ts';
-import { failureText, HookRunner } from './hookRunner.ts';
-import { TO_RUN_AGAIN } from '../../api/storedPhrases.ts';
+import { HookRunner } from './hookRunner.ts';
 import type { Obstacle } from '../deletion/objects/deleteRequests.ts';
-import { shellWord } from '../../api/text.ts';
+import { deleteFailureText, withoutDeleteHooks } from '../../engine/hooks/texts.ts';
 
 /** Whether the hooks in the status are those of the deletion. */
 export function hasDeleteHooks({ status }: Release): boolean {
@@ -40,7 +39,7 @@ export async function withDeleteHooks(
     });
   if (rendered instanceof RenderUnreadable)
     return {
-      message: `the delete hooks cannot be read: ${rendered.why}\n${without(release)}`,
+      message: `the delete hooks cannot be read: ${rendered.why}\n${withoutDeleteHooks(release)}`,
       resume: 'retry',
     };
   redaction.hide(await services.renders.hidden(release, rendersToKeep(release, status)));
@@ -86,12 +85,5 @@ async function runPhase(
     const { message, dueAt } = runner.waitFor(due.status);
     return { message, resume: 'event', dueAt };
   }
-  const { name, namespace = '' } = release.metadata;
-  const again = `${TO_RUN_AGAIN}: kubectl convoy release sync ${name} -n ${namespace}`;
-  return { message: [failureText(due.status), again, without(release)].join('\n'), resume: 'event' };
-}
-
-function without({ metadata: { name, namespace = '' } }: Release): string {
-  const patch = JSON.stringify({ spec: { content: { deleteHooks: false } } });
-  return `to go on without delete hooks: kubectl -n ${namespace} patch release ${name} --type merge -p ${shellWord(patch)}`;
+  return { message: deleteFailureText(release, due.status), resume: 'event' };
 }

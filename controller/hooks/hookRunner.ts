@@ -1,5 +1,4 @@
 import type { HookPhase } from '../../api/annotations.ts';
-import { describe } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { hookKey, isSpent } from '../../engine/hooks/chartHook.ts';
 import { chartTimeoutMs, type Hook, isSameHook } from '../../engine/hooks/hook.ts';
@@ -22,6 +21,7 @@ import type { ReleaseRun } from '../run/run.ts';
 import { deleteChartObject } from './chartObject.ts';
 import { lookAtHook } from './hookJob.ts';
 import { lookAtOverdue } from './overdue.ts';
+import { objectOf, textOf } from '../../engine/hooks/texts.ts';
 
 /** How often to check a hook whose Job cannot be watched (ms). */
 const UNWATCHED_INTERVAL_MS = 10_000;
@@ -195,19 +195,4 @@ export class HookRunner {
         this.record = withHook(this.record, { ...status, object: { ...object, deleted: true } });
     }
   }
-}
-
-export function textOf({ phase, name }: HookStatus): string {
-  return `${phase} hook ${name}`;
-}
-
-export function objectOf(status: HookStatus): string {
-  return describe(hookKey(status));
-}
-
-/** `preSync hook migrate failed (Job …): why` */
-export function failureText(status: HookStatus): string {
-  const details = status.message === undefined ? '' : `: ${status.message}`;
-  const rest = status.runsOn === true ? '; it was not stopped, and the next sync waits for its end' : '';
-  return `${textOf(status)} failed (${objectOf(status)})${details}${rest}`;
 }

@@ -2,7 +2,8 @@ import type { ReleaseStatus } from '../../api/release.ts';
 import { isRollbackPhase } from '../../engine/hooks/hook.ts';
 import { pending, type HookRecord, UNTIL_HEALTHY } from '../../engine/hooks/sync.ts';
 import { Halt } from '../base/halt.ts';
-import { failureText, type HookRunner, textOf } from './hookRunner.ts';
+import { type HookRunner } from './hookRunner.ts';
+import { failureText, textOf } from '../../engine/hooks/texts.ts';
 
 // The pre-rollback and post-rollback hooks of a chart (docs/reference/content-helm.md, "Rollback hooks").
 

@@ -4,7 +4,7 @@ import { clusterWaveStatusOf } from '../../engine/waves/clusterWave.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { Uses } from '../base/uses.ts';
 import { storeKey } from '../../api/object.ts';
-import { isRolledBack } from '../../engine/waves/dependencies.ts';
+import { hasGoneBack } from '../../engine/waves/dependencies.ts';
 import { appliedInputsOf } from '../../engine/waves/inputs.ts';
 
 /** Wakes the Releases that wait for another one when that changes. @returns which ones wait for which */
@@ -14,7 +14,7 @@ export function watchDependencies(releases: Reflector<Release>, wake: (release: 
   const facts = (release: Release): unknown => [
     clusterWaveStatusOf(release),
     appliedInputsOf(release),
-    isRolledBack(release),
+    hasGoneBack(release),
     release.metadata.generation,
   ];
   const onUpdate = (release: Release, before: Release): void => {

@@ -1,7 +1,6 @@
 import { anyKind } from './anyKind.ts';
-import { healthy, phrases, share, unknown } from './assessment.ts';
+import { healthy, phrases, share, paused } from './assessment.ts';
 import type { HealthCheck } from './subject.ts';
-import { WORKLOAD_PAUSED } from '../../api/storedPhrases.ts';
 
 /** A Rollout of Argo. Its condition Healthy is False while it waits to be promoted, and for as long as it keeps the old pods after that. */
 export const argoRollout: HealthCheck = (subject) => {
@@ -11,9 +10,7 @@ export const argoRollout: HealthCheck = (subject) => {
   if (found.state === 'Degraded' || available < wanted) return found;
   const phase = status.text('phase');
   if (phase === 'Paused' && found.state !== 'Healthy')
-    return unknown(
-      phrases(`${WORKLOAD_PAUSED} until it is promoted, or its step ends`, status.text('message')),
-    );
+    return paused(phrases('paused until it is promoted, or its step ends', status.text('message')));
   const isPromoted = phase === 'Healthy' && found.by === 'condition Healthy';
   return isPromoted ? { ...found, ...healthy(share(wanted, wanted, 'replica', 'available')) } : found;
 };

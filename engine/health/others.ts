@@ -3,7 +3,6 @@ import {
   degraded,
   degradedAfter,
   healthy,
-  NO_METRICS,
   healthyByItself,
   phrases,
   progressing,
@@ -115,7 +114,10 @@ export const horizontalPodAutoscaler: HealthCheck = (subject) => {
   if (active.reason === 'ScalingDisabled') return healthy('idle: its target is scaled to 0');
   // No other version would bring them, and its target keeps running.
   if (!isTrue(active) && /^FailedGet\w+Metric$/.test(active.reason))
-    return healthy(`${NO_METRICS}: ${explain(active)}`);
+    return {
+      ...healthy(`it gets no metrics, and so does not scale: ${explain(active)}`),
+      cause: 'NoMetrics',
+    };
   if (!isTrue(active)) return degradedAfter(explain(active), active.since, subject.now, METRICS_GRACE_MS);
   return healthy('scales its target');
 };

@@ -6,14 +6,13 @@ import {
   healthy,
   healthyByItself,
   phrases,
+  paused,
   progressing,
   share,
-  unknown,
   type Assessment,
 } from './assessment.ts';
 import { findCondition, explain, isTrue } from './conditions.ts';
 import { Fields, type HealthCheck, type Subject } from './subject.ts';
-import { WORKLOAD_PAUSED } from '../../api/storedPhrases.ts';
 
 export const daemonSet: HealthCheck = ({ spec, status }) => {
   if (!status.has('desiredNumberScheduled')) return progressing('its pods have not been counted yet');
@@ -37,8 +36,7 @@ export const daemonSet: HealthCheck = ({ spec, status }) => {
 
 /** Checks `paused` first, because the progress deadline does not apply while a Deployment is paused. */
 export const deployment: HealthCheck = ({ spec, status, now }) => {
-  if (spec.flag('paused'))
-    return unknown(`${WORKLOAD_PAUSED}: set spec.paused to false to continue the rollout`);
+  if (spec.flag('paused')) return paused('paused: set spec.paused to false to continue the rollout');
 
   const rollout = findCondition(status, 'Progressing');
   if (rollout?.status === 'False' && rollout.reason === 'ProgressDeadlineExceeded')

@@ -78,6 +78,6 @@ export function isSpent({ state, uid, object }: HookStatus): boolean {
 }
 
 /** Whether a deletion waits for a user, who can run its hook again with a sync request. */
-export function hasFailedDeleteHook(hooks: readonly HookStatus[] = []): boolean {
-  return hooks.some(({ phase, state }) => DELETE_PHASES.some((one) => one === phase) && state === 'Failed');
+export function failedDeleteHook(hooks: readonly HookStatus[] = []): HookStatus | undefined {
+  return hooks.find(({ phase, state }) => DELETE_PHASES.some((one) => one === phase) && state === 'Failed');
 }

@@ -11,6 +11,7 @@ import { withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { isFailing, listedStateOf, summaryOf } from '../summary/listedState.ts';
 import { isCausedBy, isQueued } from '../summary/reasons.ts';
+import { runsLastHealthy } from '../rollout/verdicts.ts';
 
 // The statuses of commits (docs/guides/git-hosts.md, "Statuses of commits").
 
@@ -64,8 +65,7 @@ function withRunning({ status = {} }: Release, commits: readonly StoredCommit[])
   const index = commits.findIndex(({ of }) => of === (status.running ?? status.lastAttempted)?.renderRef);
   const running = commits[index];
   // Its objects may still show what the later one has done.
-  const isGoingBack =
-    status.attempt?.kind === 'Rollback' || conditionOf(status.conditions, 'Applied')?.reason === 'RolledBack';
+  const isGoingBack = status.attempt?.kind === 'Rollback' || runsLastHealthy(status);
   if (running === undefined || index === 0 || isGoingBack) return commits;
   const { reason } = conditionOf(status.conditions, 'Healthy') ?? {};
   if (reason === 'Degraded' && running.state === 'Succeeded')

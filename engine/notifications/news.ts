@@ -16,6 +16,7 @@ import {
 import { commitsOfRelease, wantsCommits } from './commits.ts';
 import { isQueued } from '../summary/reasons.ts';
 import { shellWord } from '../../api/text.ts';
+import { hasRolloutFailed } from '../rollout/verdicts.ts';
 
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 
@@ -106,9 +107,8 @@ function failureId(
 function told(release: Release, listed: ListedState, message: string): Omit<ReleaseNews, 'event'> {
   const { state, summary, reason = 'Applied' } = listed;
   const { rollout } = release.status ?? {};
-  const hasFailed =
-    release.spec.pin === undefined && (rollout?.state === 'Failed' || rollout?.state === 'RolledBack');
-  const lines = [detailsIn(message), hasFailed ? (rollout.message ?? '') : ''].flatMap((text) =>
+  const hasFailed = release.spec.pin === undefined && hasRolloutFailed(release.status);
+  const lines = [detailsIn(message), hasFailed ? (rollout?.message ?? '') : ''].flatMap((text) =>
     text.replaceAll('\t', ' ').split(/\r?\n/),
   );
   const details = lines.filter(

@@ -2,6 +2,7 @@ import { formatDuration } from '../../api/duration.ts';
 import { onWaveFailure } from '../waves/gate.ts';
 import { allHealthy, anyUnhealthy, type Rollout, type Situation } from './rollout.ts';
 import { rollsBack } from '../objects/policy.ts';
+import { omit } from '../objects/value.ts';
 
 /** Which render a reconcile applies. */
 export type Wanted =
@@ -152,20 +153,26 @@ function ended(
   [headline, details]: Why,
   situation: Situation,
 ): Rollout {
-  const message = `${headline}; ${consequence(isRolledBack, situation)}${details === '' ? '' : `\n${details}`}`;
-  return { ...rollout, state: isRolledBack ? 'RolledBack' : 'Failed', message };
+  const { rollback, isPinned, target, waveFailure } = situation;
+  const isRollbackAhead =
+    !isRolledBack && !isPinned && rollsBack(rollback) && 'renderRef' in target && waveFailure !== undefined;
+  const next = isRollbackAhead
+    ? 'it will be rolled back if it is not healthy by its deadline'
+    : consequence(isRolledBack, situation);
+  return {
+    ...omit(rollout, 'isRollbackAhead'),
+    ...(isRollbackAhead && { isRollbackAhead }),
+    state: isRolledBack ? 'RolledBack' : 'Failed',
+    message: `${headline}; ${next}${details === '' ? '' : `\n${details}`}`,
+  };
 }
 
-function consequence(isRolledBack: boolean, { rollback, isPinned, target, waveFailure }: Situation): string {
+function consequence(isRolledBack: boolean, { rollback, isPinned, target }: Situation): string {
   if (isRolledBack) return `rolled back to ${'renderRef' in target ? target.renderRef : ''}`;
   if (isPinned) return 'not rolled back, because the Release is pinned';
   if (!rollsBack(rollback)) return 'not rolled back, because spec.failurePolicy.rollback is Never';
-  if ('none' in target) return `not rolled back: ${target.none}`;
-  return waveFailure === undefined ? 'not rolled back' : ROLLBACK_AHEAD;
+  return 'none' in target ? `not rolled back: ${target.none}` : 'not rolled back';
 }
-
-/** In the message of a failed rollout that is not over yet. */
-export const ROLLBACK_AHEAD = 'it will be rolled back if it is not healthy by its deadline';
 
 /** Interval at which a running rollout is checked, even without events (ms). */
 const LOOK_EVERY_MS = 10_000;

@@ -59,11 +59,3 @@ export function cut(message: string): string {
 export function hasUnexpectedError(conditions: readonly Condition[] | undefined): boolean {
   return conditionOf(conditions, 'Ready')?.reason === UNEXPECTED_ERROR;
 }
-
-/** Starts the line of a status message that names objects which differ from the applied render. */
-export const DRIFTED = 'Drifted: ';
-
-export function driftIn(conditions: readonly Condition[] | undefined): string | undefined {
-  const { message = '' } = conditionOf(conditions, 'Applied') ?? {};
-  return message.split('\n').find((line) => line.startsWith(DRIFTED));
-}

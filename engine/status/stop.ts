@@ -21,6 +21,8 @@ export interface Stop {
   resume: Resume;
   /** UIDs of the objects of other Releases that it waits for. */
   awaited?: readonly string[] | undefined;
+  /** It may not read its source. */
+  lacksRights?: boolean;
   /** Applied becomes False whatever the reason. */
   isNotApplied: boolean;
 }

@@ -1,15 +1,13 @@
+import { storeKey } from '../../api/object.ts';
 import type { JobRecord, Release } from '../../api/release.ts';
-import { objectInState } from '../../api/storedPhrases.ts';
 
 /** A Job that has failed stays Degraded, so nothing can make this version healthy. */
 export function failedJobOf({ status = {} }: Release): JobRecord | undefined {
-  const { conditions, jobs = [], lastAttempted } = status;
-  const { reason, message = '' } = conditions?.find(({ type }) => type === 'Healthy') ?? {};
-  if (reason !== 'Degraded') return undefined;
+  const { degradedJobs = [], jobs = [], lastAttempted } = status;
   return jobs.find(
-    ({ result, renderRef, namespace, name }) =>
-      result === 'Failed' &&
-      renderRef === lastAttempted?.renderRef &&
-      message.includes(objectInState({ group: 'batch', kind: 'Job', namespace, name }, 'Degraded')),
+    (job) =>
+      job.result === 'Failed' &&
+      job.renderRef === lastAttempted?.renderRef &&
+      degradedJobs.includes(storeKey(job)),
   );
 }

@@ -2,12 +2,11 @@ import type { FailurePolicy } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import type { SyncStrategy } from '../../api/annotations.ts';
 import { formatDuration, limitText, parseDuration } from '../../api/duration.ts';
-import type { HealthState } from '../../api/healthRules.ts';
+import type { HealthCause, HealthState } from '../../api/healthRules.ts';
 import type { StageName } from '../../api/inventory.ts';
-import type { ObjectKey } from '../../api/object.ts';
+import { describe, type ObjectKey } from '../../api/object.ts';
 import { defined } from '../objects/value.ts';
 import { objectsOfWave, type PlannedObject, type PlannedWave } from '../plan/plan.ts';
-import { objectInState } from '../../api/storedPhrases.ts';
 import { isSettling } from '../health/assessment.ts';
 
 /** How a failed wave changes the status of a Release. */
@@ -92,7 +91,7 @@ function headline({ gate, since, until }: ClosedGate, { waiting, previous }: Gat
 export function nameUnhealthy(unhealthy: readonly ObservedObject[]): string {
   const named = firstLines(unhealthy, NAMED, ({ key, health }) => {
     const { state = 'not assessed yet', message = '' } = health ?? {};
-    return `${objectInState(key, state)}${message === '' ? '' : `: ${message}`})`;
+    return `${describe(key)} (${state}${message === '' ? '' : `: ${message}`})`;
   });
   return named.join('; ');
 }
@@ -122,6 +121,7 @@ export interface ObjectHealth {
   state: HealthState;
   /** Explanation for users; may be empty. */
   message: string;
+  cause?: HealthCause;
   /** When the object entered this state, in epoch milliseconds. */
   since: number;
   /** When the object stopped being Healthy, if that was before `since`; epoch milliseconds. */

@@ -24,11 +24,12 @@ type Recorded = NonNullable<InventoryEntry['health']>;
 
 /** Converts the health of an object for the inventory. */
 export function toRecord(health: ObjectHealth, renderRef: string): Recorded {
-  const { state, message, since, unhealthySince } = health;
+  const { state, message, cause, since, unhealthySince } = health;
   const isLonger = unhealthySince !== undefined && unhealthySince < since;
   return {
     state,
     message,
+    ...defined({ cause }),
     since: timeOf(since),
     ...(isLonger ? { unhealthySince: timeOf(unhealthySince) } : {}),
     renderRef,
@@ -36,9 +37,9 @@ export function toRecord(health: ObjectHealth, renderRef: string): Recorded {
 }
 
 /** Converts the health of an object from the inventory. */
-export function ofRecord({ state, message = '', since, unhealthySince }: Recorded): ObjectHealth {
+export function ofRecord({ state, message = '', cause, since, unhealthySince }: Recorded): ObjectHealth {
   const lost = unhealthySince === undefined ? {} : { unhealthySince: Date.parse(unhealthySince) };
-  return { state, message, since: Date.parse(since), ...lost };
+  return { state, message, ...defined({ cause }), since: Date.parse(since), ...lost };
 }
 
 function timeOf(milliseconds: number): string {

@@ -1016,6 +1016,20 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                   description: Number of members.
+                exceptions:
+                  type: array
+                  items:
+                    type: string
+                    enum:
+                      - LeftOut
+                      - Unreachable
+                      - Failed
+                      - NotReady
+                      - RolledBack
+                    description: One reason.
+                  description: "After a completed rollout: why members lack the version, or are not ready with it."
+                  maxItems: 5
+                  x-kubernetes-list-type: atomic
                 leftOut:
                   type: array
                   items:

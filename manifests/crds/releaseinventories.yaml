@@ -266,6 +266,13 @@ spec:
                             type: string
                             description: Details about the health state.
                             maxLength: 200
+                          cause:
+                            type: string
+                            enum:
+                              - Paused
+                              - Settling
+                              - NoMetrics
+                            description: "Paused: its rollout has no deadline meanwhile. Settling: it only waits for `stableFor`. NoMetrics: an autoscaler that does not scale."
                           since:
                             type: string
                             description: When the object entered this state.

@@ -2991,6 +2991,9 @@ spec:
                           type: string
                           description: What failed and what to do.
                           maxLength: 32768
+                        lacksRights:
+                          type: boolean
+                          description: The ServiceAccount of the Release may not read its source, or does not exist.
                       description: Why the reconcile failed.
                   description: The last render that Convoy tried to apply.
                 inputs:
@@ -3505,6 +3508,9 @@ spec:
                       type: string
                       description: Details of the state.
                       maxLength: 32768
+                    isRollbackAhead:
+                      type: boolean
+                      description: A wave has failed, and a rollback follows unless it is healthy by its deadline.
                     hasDefaultRules:
                       type: boolean
                       description: Absent if it was begun by a version that used no rule sets without a selector.
@@ -3560,6 +3566,9 @@ spec:
                       type: string
                       description: Details of the state.
                       maxLength: 32768
+                    isRollbackAhead:
+                      type: boolean
+                      description: A wave has failed, and a rollback follows unless it is healthy by its deadline.
                     signer:
                       type: string
                       description: "With `verify`: who has signed the revision."
@@ -4685,6 +4694,19 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                   description: Number of objects in each health state.
+                degradedJobs:
+                  type: array
+                  items:
+                    type: string
+                    description: Namespace and name.
+                    maxLength: 317
+                  description: The first Jobs that are Degraded.
+                  maxItems: 10
+                  x-kubernetes-list-type: atomic
+                drift:
+                  type: string
+                  description: Names the objects that differ from the applied render, and are not corrected.
+                  maxLength: 32768
                 report:
                   type: object
                   required:

@@ -8,7 +8,6 @@ import { lastPassed } from '../../engine/health/passed.ts';
 import { versionZeroOf } from '../../engine/rollout/renders.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import type { Invocation } from '../cli/command.ts';
-import { isTakenBack } from './causes.ts';
 import { Driver } from './drive.ts';
 import { type Begun, followRollouts } from './follow.ts';
 import { refuseOvertaken, withMark } from './mark.ts';
@@ -21,6 +20,7 @@ import { isUploadedValue, uploadNames } from './uploads.ts';
 import { versionName } from './versionName.ts';
 import { ATOMIC_REASON, hasSameInput } from './wanted.ts';
 import { isSameSpec, writeRelease } from './write.ts';
+import { isRolledBack } from '../../engine/rollout/verdicts.ts';
 
 /** What a Release needs. `Wait`: the controller is taking the version back, and only a command can bring another one. */
 type Step = 'Nothing' | 'Wait' | 'Suspend' | { pin: string };
@@ -72,7 +72,7 @@ function stepFor({ before, written }: Replaced, live: Release | undefined): Step
 
   const isSeen = status.observedGeneration === metadata.generation;
   const { status: ready, reason } = readinessOf(live);
-  if (isSeen && isTakenBack(live) && hasOnlyUploads(live))
+  if (isSeen && isRolledBack(live) && hasOnlyUploads(live))
     return reason === 'RolledBack' || status.attempt === undefined ? 'Nothing' : 'Wait';
   const earlier = (before && lastPassed(before)?.renderRef) ?? takenOverIn(live);
   if (earlier === undefined) return isSeen && ready === 'True' ? 'Nothing' : 'Suspend';

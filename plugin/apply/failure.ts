@@ -2,16 +2,17 @@
 import { HEALTH } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { count, firstLines } from '../../api/text.ts';
-import { readinessOf, releaseCondition } from '../../client/state/readiness.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
 import { cut, printable } from '../../client/text/text.ts';
 import { ON_DELETE } from '../../engine/health/workloads.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
 import { remedyFactsOf, remedyFor } from '../../engine/summary/remedies.ts';
-import { type Cause, causeIn, isTakenBack } from './causes.ts';
+import { type Cause, causeIn } from './causes.ts';
 import type { RolloutView } from './progress.ts';
 import { versionName, withVersionNames } from './versionName.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
+import { isRolledBack, hasRolloutFailed, runsLastHealthy } from '../../engine/rollout/verdicts.ts';
 
 export interface Failure {
   what: string;
@@ -55,7 +56,7 @@ export function failureOf({ release, causes }: RolloutView, verdict: string, adv
   const { name, namespace = '' } = release.metadata;
   const { rollout, lastAttempted, pin } = release.status ?? {};
   const isJudged = !UNJUDGED.test(verdict);
-  const tried = (release.spec.pin && pin) ?? (isTakenBack(release) ? rollout : lastAttempted);
+  const tried = (release.spec.pin && pin) ?? (isRolledBack(release) ? rollout : lastAttempted);
   const subject = isJudged ? versionName(release, tried?.renderRef) : 'the rollout';
   const isGone = /^(?:Superseded|the Release was deleted)/.test(verdict);
   const isUndecided = verdict.startsWith('PruneUndecided');
@@ -104,10 +105,10 @@ function logLines(causes: readonly Cause[]): string[] {
 
 function runningText(release: Release, isJudged: boolean): string {
   const { lastHealthy, lastAttempted } = release.status ?? {};
-  if (isJudged && isTakenBack(release)) {
+  if (isJudged && isRolledBack(release)) {
     const earlier = versionName(release, lastHealthy?.renderRef);
     if (readinessOf(release).reason === 'RolledBack') return `it was rolled back, and ${earlier} runs again`;
-    return releaseCondition(release, 'Applied')?.reason === 'RolledBack'
+    return runsLastHealthy(release.status)
       ? `${earlier} is applied again, but the Release is not ready`
       : `${earlier} could not be applied again, so both versions may have objects on the cluster`;
   }
@@ -146,13 +147,12 @@ function nextStep(release: Release, { isLocal, retries }: Advice): string {
   const lead = HAS_COMMAND[facts.lacksSourceRights === true ? 'AccessDenied' : reason];
   const command = remedyFor(reason, facts).find((line) => line.startsWith('kubectl '));
   if (lead !== undefined && command !== undefined && !isLocal) return `${lead}: ${command}`;
-  const isStuck = isTakenBack(release) ? reason !== 'RolledBack' : failedJobOf(release) !== undefined;
+  const isStuck = isRolledBack(release) ? reason !== 'RolledBack' : failedJobOf(release) !== undefined;
   if (isStuck) return `to see what to do: kubectl convoy release why ${named}`;
   const isApplied =
-    !isTakenBack(release) && versionsOf(release)[0]?.renderRef === status.lastAttempted?.renderRef;
+    !isRolledBack(release) && versionsOf(release)[0]?.renderRef === status.lastAttempted?.renderRef;
   if (isApplied && earlierHealthy(release) !== undefined && reason !== 'PruneFailed')
     return `to go back: kubectl convoy rollback ${named}${isLocal ? ' --local' : ''}`;
-  const needsRetry =
-    !retries && (status.rollout?.state === 'RolledBack' || status.rollout?.state === 'Failed');
+  const needsRetry = !retries && hasRolloutFailed(status);
   return `fix the cause, and repeat the command${needsRetry ? '. If the input stays the same, add --retry' : ''}`;
 }

@@ -4,14 +4,14 @@ import { deadlineOf, rolloutDeadline } from '../../client/lines/deadline.ts';
 import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
-import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { progressText, type SyncView, waitsFor, wavesOf } from '../release/syncPage.ts';
 import { waveLine, waveTable } from '../waves/page.ts';
-import { type Cause, causeIn, isTakenBack } from './causes.ts';
+import { type Cause, causeIn } from './causes.ts';
 import { versionName, withVersionNames } from './versionName.ts';
 import { failsCommand } from '../../engine/summary/reasons.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
+import { isRollbackAhead, isRolledBack } from '../../engine/rollout/verdicts.ts';
 
 /** Until then, a log leaves out the states that a quick rollout only passes through (ms). */
 const QUIET_MS = 5_000;
@@ -29,7 +29,7 @@ export function frameOf(view: RolloutView, page: Page): string[] {
   const subject = `Rollout of ${name} in ${namespace}`;
   const took = span(page.now.getTime() - since);
   if (state.phase === 'queued') return headline(page, subject, ` is waiting for the controller, ${took}`);
-  const waves = isTakenBack(release) || isBeforeApply(release) ? [] : wavesOf(release, inventory, page.now);
+  const waves = isRolledBack(release) || isBeforeApply(release) ? [] : wavesOf(release, inventory, page.now);
   const table = waves.length === 0 ? [] : waveTable(waves, page);
   if (state.phase === 'done') return table;
   const left = (until: number): string => `in ${span(Math.max(until - page.now.getTime(), 0))}`;
@@ -49,7 +49,7 @@ export function linesOf(view: RolloutView, now: Date): [string, string][] {
   const { release, inventory, state, causes, since, advice } = view;
   if (state.phase === 'queued' || state.phase === 'failed') return [];
   const waves =
-    isTakenBack(release) || hasFailed(release) || isBeforeApply(release)
+    isRolledBack(release) || hasFailed(release) || isBeforeApply(release)
       ? []
       : wavesOf(release, inventory, now);
   const isRunning = state.phase === 'running';
@@ -83,7 +83,7 @@ function hasFailed(release: Release): boolean {
 /** What the Release waits for, without what its pods say. */
 function waitsText(release: Release): string | undefined {
   const { status, reason } = readinessOf(release);
-  if (status === 'True' || hasFailed(release) || (isTakenBack(release) && reason !== 'WaitingForHook'))
+  if (status === 'True' || hasFailed(release) || (isRolledBack(release) && reason !== 'WaitingForHook'))
     return undefined;
   const lines = withVersionNames(release, waitsFor(release)).split('\n');
   return lines.filter((line) => causeIn(line) === undefined).join('\n');
@@ -94,10 +94,12 @@ function courseText(release: Release, when: (until: number) => string): string |
   const { rollout, lastHealthy } = release.status ?? {};
   if (rollout === undefined) return undefined;
   const earlier = versionName(release, lastHealthy?.renderRef);
-  if (isTakenBack(release)) return `going back to ${earlier}`;
+  if (isRolledBack(release)) return `going back to ${earlier}`;
   if (isBeforeApply(release)) return undefined;
-  const isAhead = rollout.message?.includes(ROLLBACK_AHEAD) === true;
-  const until = isAhead ? deadlineOf(release, rollout) : rolloutDeadline(release)?.until;
+  const until =
+    rollout.state === 'Failed' && isRollbackAhead(release)
+      ? deadlineOf(release, rollout)
+      : rolloutDeadline(release)?.until;
   if (until === undefined) return undefined;
   const goesBack =
     policyOf(release).rollsBack && lastHealthy !== undefined && lastHealthy.renderRef !== rollout.renderRef;

@@ -3,7 +3,6 @@ import { describe } from '../../api/object.ts';
 import { labelledLines } from '../../client/lines/problem.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { printable } from '../../client/text/text.ts';
-import { NO_METRICS } from '../../engine/health/assessment.ts';
 import { unprunedLines } from '../../engine/status/unpruned.ts';
 import type { Invocation } from '../cli/command.ts';
 import { doneText } from '../release/syncPage.ts';
@@ -21,8 +20,8 @@ export function reportRollouts(call: Invocation, views: readonly RolloutView[], 
   const isFailed = ({ state }: RolloutView): boolean => state.phase === 'failed';
   for (const view of views.toSorted((a, b) => Number(isFailed(a)) - Number(isFailed(b)))) {
     for (const entry of 'unreadable' in view.inventory ? [] : view.inventory)
-      if (entry.health?.message?.startsWith(NO_METRICS) === true)
-        io.stderr.write(`Warning: ${printable(`${describe(entry)}: ${entry.health.message}`)}\n`);
+      if (entry.health?.cause === 'NoMetrics')
+        io.stderr.write(`Warning: ${printable(`${describe(entry)}: ${entry.health.message ?? ''}`)}\n`);
     if (view.state.phase !== 'failed') {
       io.stdout.write(textOf(readyLines(view, io.now())));
       continue;

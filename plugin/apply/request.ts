@@ -17,6 +17,7 @@ import type { Flags } from '../cli/flags.ts';
 import { lastingDeadline } from './settings.ts';
 import { failsCommand, needsForce } from '../../engine/summary/reasons.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
+import { hasRolloutFailed } from '../../engine/rollout/verdicts.ts';
 
 /** What the command knows about the source as it is now. */
 interface KnownInput {
@@ -40,7 +41,7 @@ export function triesAgain(
 ): boolean {
   if (live === undefined) return false;
   const { rollout, lastAttempted, hooks = [] } = live.status ?? {};
-  const isEnded = rollout?.state === 'RolledBack' || rollout?.state === 'Failed';
+  const isEnded = hasRolloutFailed(live.status);
   // Without a failure policy, only the reason or a Job says that the version has failed.
   const isStuck = retry && (needsForce(readinessOf(live).reason) || failedJobOf(live) !== undefined);
   const failed = isEnded ? rollout : isStuck && !hooks.some(isRunning) ? lastAttempted : undefined;

@@ -37,6 +37,7 @@ import {
 import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { VALUE_FIELDS, valuesOfVersion, versionBehindSpec } from '../../engine/status/versionValues.ts';
+import { isRolledBack } from '../../engine/rollout/verdicts.ts';
 
 export type Helm = NonNullable<Content['helm']>;
 type SetField = (typeof SET_FIELDS)[number];
@@ -117,8 +118,7 @@ export async function withValues(
   const hasValues = JSON.stringify(bare) !== JSON.stringify(before);
   if (!namesValues(input) && !(flags.resetValues && hasValues)) {
     const whose =
-      (spec.pin && release.metadata.annotations?.[ROLLBACK_PIN]) !== undefined ||
-      release.status?.rollout?.state === 'RolledBack'
+      (spec.pin && release.metadata.annotations?.[ROLLBACK_PIN]) !== undefined || isRolledBack(release)
         ? 'the values of the version that was rolled back'
         : 'its earlier values';
     const isSurprising = hasValues && written === undefined && !flags.reuseValues;

@@ -9,7 +9,6 @@ import { type FleetState, MAX_NAMED } from '../../client/fleet/read.ts';
 import { fleetCondition } from './table.ts';
 import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import { span } from '../../client/text/span.ts';
-import { EXCEPT_FOR } from '../../api/storedPhrases.ts';
 import { type Wave, number, isBegun, waveState, soaked } from '../../client/lines/fleetWaves.ts';
 import { mixedWarnings } from '../../engine/fleet/warnings.ts';
 
@@ -135,9 +134,9 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
 }
 
 export function leftBehind({ fleet, members }: FleetState): string {
-  // The records end with their rollout. The condition says whether any exception is left.
-  const { reason, message = '' } = fleetCondition(fleet, 'Converged') ?? {};
-  if (reason === 'Completed' && !message.includes(EXCEPT_FOR)) return '';
+  // The records end with their rollout. The status says whether any exception is left.
+  if (fleetCondition(fleet, 'Converged')?.reason === 'Completed' && fleet.status?.exceptions === undefined)
+    return '';
   const behind = members.filter(({ state }) => state === 'Failed' || state === 'Unreachable');
   const names = behind.slice(0, MAX_NAMED).map((one) => `${storeKey(one)} (${one.state.toLowerCase()})`);
   return named(names, behind.length);

@@ -4,7 +4,6 @@ import { field, headline, type Page, paragraph } from '../../client/lines/page.t
 import { leftBehind } from './statusPage.ts';
 import type { FleetState } from '../../client/fleet/read.ts';
 import { fleetCondition } from './table.ts';
-import { NOT_READY_WITH_IT } from '../../api/storedPhrases.ts';
 import { count, shellWord } from '../../api/text.ts';
 import { isLater } from '../../engine/fleet/state/versions.ts';
 import { storeKey } from '../../api/object.ts';
@@ -49,9 +48,7 @@ export function ending(
 function downIn({ fleet }: FleetState): number {
   const { total = 0, skipped = 0, ready = 0 } = fleet.status?.members ?? {};
   // A member without a health check is never counted as ready.
-  return fleetCondition(fleet, 'Converged')?.message.includes(NOT_READY_WITH_IT) === true
-    ? total - skipped - ready
-    : 0;
+  return fleet.status?.exceptions?.includes('NotReady') === true ? total - skipped - ready : 0;
 }
 
 /** `set-version` has moved on from the spec, so that the end of the hold would be a downgrade. */

@@ -7,7 +7,7 @@ import { timestamp, conditionOf } from '../../status/conditions.ts';
 import { isWell, runs } from '../members/member.ts';
 import { nextName, numberOf } from './names.ts';
 import { withReady } from './summary.ts';
-import { stoppedBefore } from '../state/checkpoint.ts';
+import { lastStopOf, stoppedBefore } from '../state/checkpoint.ts';
 import { statusWrites } from '../state/news.ts';
 import { deciderOf, type Situation, type Write } from '../state/situation.ts';
 import { isCarried, partsOf, updatesOf } from '../members/updates.ts';
@@ -15,8 +15,8 @@ import type { PlannedWave } from '../members/waves.ts';
 import { firstCanary } from '../evidence/canary.ts';
 import { carriedBy, inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
 import { lastRecorded, partsWith, recorderOf, ownRecord } from '../state/records.ts';
-import { PAUSED_BY } from '../../../api/storedPhrases.ts';
 import { planNext } from './order.ts';
+import { pauseIn } from '../legacy/messagesOfFormat7.ts';
 
 /**
  * Records the rollout of the wanted version: the FleetRollout, its FleetWaves, and then its state, without which nothing is updated. If
@@ -147,18 +147,17 @@ function stopOf(fleet: Fleet): { reason?: string; message?: string } {
 
 /** The record of a rollout may be lost, as after a restore. What has stopped it still holds: a new rollout would have reset the condition. */
 function asStopped(fleet: Fleet, status: FleetRolloutStatus): FleetRolloutStatus {
-  const before = stoppedBefore(fleet);
   const { reason, message = '' } = stopOf(fleet);
   const { step: _, ...ended } = status;
   const { startedAt: at = '' } = status;
   if (status.state !== 'Running') return status;
   if (reason === 'Aborted') return { ...ended, state: 'Aborted', endedAt: at };
   if (reason !== 'Paused') return status;
-  const by = before?.by ?? (message.toLowerCase().startsWith(PAUSED_BY) ? 'Operator' : 'Gate');
+  const { by, signal = '' } = lastStopOf(fleet) ?? pauseIn(message);
   return {
     ...status,
     state: 'Paused',
-    pause: { by, wave: 0, message, at },
+    pause: { by, wave: 0, ...(signal !== '' && { signal }), message, at },
     waiting: { for: 'Decision', since: at, message },
   };
 }

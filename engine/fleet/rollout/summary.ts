@@ -12,7 +12,6 @@ import { breachOf } from './pause.ts';
 import { lateMembers, whyUnjudged } from './late.ts';
 import { isLive, type Update } from '../members/updates.ts';
 import { runs } from '../members/member.ts';
-import { EXCEPT_FOR } from '../../../api/storedPhrases.ts';
 import { isOutage } from '../state/outage.ts';
 import { outageIn } from './outage.ts';
 
@@ -80,7 +79,7 @@ function describeLeftBehind({ waves = [], following = 0 }: FleetRolloutStatus): 
     { members: following, why: 'that joined late' },
   ].filter(({ members }) => members > 0);
   if (parts.length === 0) return '';
-  return `${EXCEPT_FOR}${parts.map(({ members, why }) => `${members} ${why}`).join(' and ')}`;
+  return `, except for ${parts.map(({ members, why }) => `${members} ${why}`).join(' and ')}`;
 }
 
 type WaveCounts = NonNullable<FleetRolloutStatus['waves']>[number];

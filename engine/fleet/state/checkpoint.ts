@@ -4,6 +4,7 @@ import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import { jsonObjectIn } from '../../../api/json.ts';
 import { canonicalJson } from '../../objects/canonical.ts';
 import { defined } from '../../objects/value.ts';
+import { pauseIn } from '../legacy/messagesOfFormat7.ts';
 
 // A Fleet has its decisions in an annotation too, since backups leave statuses out (docs/operation/backup-contents.md, "What Convoy remembers").
 
@@ -20,6 +21,8 @@ interface Checkpoint extends Pick<
 export interface Stopped {
   state: 'Paused' | 'Aborted';
   by: 'Operator' | 'Gate';
+  /** Empty if it has none. */
+  signal?: string;
   message: string;
 }
 
@@ -31,7 +34,7 @@ export function nextCheckpoint(fleet: Fleet, current: FleetRollout | undefined):
   if (state === undefined) return undefined;
   const stopped =
     state === 'Paused' || state === 'Aborted'
-      ? { state, by: pause?.by ?? 'Operator', message: pause?.message ?? '' }
+      ? { state, by: pause?.by ?? 'Operator', signal: pause?.signal ?? '', message: pause?.message ?? '' }
       : undefined;
   const text = canonicalJson(
     defined({ name, uid, version, mode, hold, currentVersion, completedVersions, rollout, stopped }),
@@ -49,8 +52,13 @@ export function rebuiltStatus(fleet: Fleet): FleetStatus | undefined {
 
 /** How the rollout of the wanted version was stopped before the Fleet was restored. */
 export function stoppedBefore(fleet: Fleet): Stopped | undefined {
-  const { uid, version, stopped } = checkpointOf(fleet);
-  return uid !== fleet.metadata.uid && version === fleet.status?.version ? stopped : undefined;
+  return isBeingRestored(fleet) ? lastStopOf(fleet) : undefined;
+}
+
+export function lastStopOf(fleet: Fleet): Stopped | undefined {
+  const { version, stopped } = checkpointOf(fleet);
+  if (stopped === undefined || version !== fleet.status?.version) return undefined;
+  return stopped.signal === undefined ? { ...pauseIn(stopped.message), ...stopped } : stopped;
 }
 
 /** Whether the Fleet is restored, and has not recorded its rollout again. Its members may still be on their way. */

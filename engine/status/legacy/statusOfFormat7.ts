@@ -4,6 +4,9 @@ import type { Release, ReleaseStatus } from '../../../api/release.ts';
 import { defined, omit } from '../../objects/value.ts';
 import { assessedHistory } from '../../health/passed.ts';
 import { policyOf } from '../../objects/policy.ts';
+import { MAX_WARNINGS } from '../../../api/limits.ts';
+import { describe, storeKey } from '../../../api/object.ts';
+import { conditionOf } from '../conditions.ts';
 
 export const STATUS_FORMAT = 8;
 
@@ -17,8 +20,27 @@ export function withVerdicts({ spec, status = {} }: Release): ReleaseStatus {
   const isOpen = status.rollout?.state === 'Progressing' || status.rollout?.state === 'Failed';
   const isAdvisory = hasFailedTest && isOpen && postSync === undefined;
   const sync = hookSync && isAdvisory ? { ...hookSync, isAdvisory } : hookSync;
-  const marked = defined({ ...status, history: history && [...assessedHistory(status)], hookSync: sync });
+  const marked = defined({
+    ...status,
+    ...saidInMessages(status),
+    history: history && [...assessedHistory(status)],
+    hookSync: sync,
+  });
   return stranded === 'RollBack' ? goingOn(marked) : atRest(marked);
+}
+
+/** Only messages said these things. The health of objects is assessed again anyway. */
+function saidInMessages({ rollout, conditions, jobs = [] }: ReleaseStatus): ReleaseStatus {
+  const messageOf = (type: 'Applied' | 'Healthy'): string => conditionOf(conditions, type)?.message ?? '';
+  const isRollbackAhead = rollout?.message?.includes('it will be rolled back if it is not healthy') === true;
+  const degraded = jobs.filter(({ namespace, name }) =>
+    messageOf('Healthy').includes(`${describe({ group: 'batch', kind: 'Job', namespace, name })} (Degraded`),
+  );
+  return defined({
+    rollout: isRollbackAhead ? { ...rollout, isRollbackAhead } : undefined,
+    drift: /^Drifted: .*/m.exec(messageOf('Applied'))?.[0],
+    degradedJobs: degraded.length === 0 ? undefined : degraded.slice(0, MAX_WARNINGS).map(storeKey),
+  });
 }
 
 /** A version that was being judged or taken back goes on, and takes its hooks along. */

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { type Condition, type Release, type ReleaseStatus } from '../../../../api/release.ts';
-import { ROLLBACK_AHEAD } from '../../../../engine/rollout/decide.ts';
 import { Follower, type Written } from '../../../../client/follow/follower.ts';
 import { before, condition, digest, release } from '../release.ts';
 
@@ -12,8 +11,8 @@ const spec: Release['spec'] = {
 const ready = (reason: Condition['reason'], is: 'True' | 'False' = 'False') => ({
   conditions: [condition('Ready', is, reason)],
 });
-const rollout = (state: string, message = '') => ({
-  rollout: { state, message, renderRef: digest('b'), startedAt: before(5) },
+const rollout = (state: string, more = {}) => ({
+  rollout: { state, message: '', ...more, renderRef: digest('b'), startedAt: before(5) },
 });
 const earlier = { lastHealthy: { renderRef: digest('a'), revision: '', at: before(99) } };
 const begun = { attempt: { renderRef: digest('b'), kind: 'Sync', startedAt: before(5), waves: [] } };
@@ -49,7 +48,7 @@ test.for<[string, object, string, number?]>([
   ],
   [
     'goes back at its deadline',
-    { ...ready('RolloutFailed'), ...rollout('Failed', ROLLBACK_AHEAD), ...earlier },
+    { ...ready('RolloutFailed'), ...rollout('Failed', { isRollbackAhead: true }), ...earlier },
     'running',
   ],
   ['has missed its deadline', { ...ready('Progressing'), ...rollout('Failed') }, 'failed'],
