@@ -79,6 +79,7 @@ export function fleetView(
     troubles: isActive
       ? troublesOf(state).map((one) => ({ ...one, ...defined({ pods: causes.get(one.member) }) }))
       : [],
+    ...waitIn(rollout),
     hasPages: isOfReleases(fleet),
     ...(isActive ? { then: nextText(rollout) } : {}),
     waves:
@@ -104,6 +105,13 @@ export function fleetView(
     offers: releaseSet === undefined ? fleetOffers(fleet, rollout, rollouts) : rolloutOffers(fleet, rollout),
     ...(lacks === undefined ? {} : { lacks }),
   };
+}
+
+export function waitIn(rollout: FleetRollout | undefined): Pick<FleetPage, 'wait'> {
+  const { state, waiting } = rollout?.status ?? {};
+  return state === 'Running' && waiting !== undefined
+    ? { wait: { ...waiting, message: printable(waiting.message) } }
+    : {};
 }
 
 /** Changes when the offers do. */

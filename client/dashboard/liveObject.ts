@@ -26,6 +26,8 @@ import { printable, printableLines } from '../text/text.ts';
 import { maySeeVersions } from './identity.ts';
 import type { ActionResult, Events } from './protocol.ts';
 import { Secrecy } from '../compare/secrecy.ts';
+import { hookKey } from '../../engine/hooks/chartHook.ts';
+import { findLive } from '../../kube/find.ts';
 
 const PODS_WITH_EVENTS = 5;
 const SHOWN = 30;
@@ -40,12 +42,17 @@ async function readObject(session: Session, release: Release, key: ObjectKey): P
   const entries = await readInventory(session, release);
   if ('unreadable' in entries)
     return `The objects of the Release are not known: ${printable(entries.unreadable)}`;
-  const isOwn = entries.some((entry) => keyString(entry) === keyString(key));
+  const isOwn = [...entries, ...(release.status?.hooks ?? []).map(hookKey)].some(
+    (entry) => keyString(entry) === keyString(key),
+  );
   const resource = isOwn
     ? await new Discovery(session.transport).resourceFor(key.group, key.kind)
     : undefined;
   if (resource === undefined) return 'The Release does not have this object any more.';
-  const object = await session.client.get(resource, key).catch(unless(isForbidden));
+  const object = await findLive(session.client, resource, key).then(
+    (live) => live ?? 'It is not applied yet, or was deleted.',
+    unless(isForbidden),
+  );
   return object ?? `Your view does not include this ${key.kind}.`;
 }
 

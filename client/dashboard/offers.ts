@@ -6,7 +6,7 @@ import { lastPassed } from '../../engine/health/passed.ts';
 import { afterResume, afterSync, afterUnpin } from '../../engine/summary/afterChange.ts';
 import { isPinHeldUp } from '../state/heldPin.ts';
 import type { Offer } from './protocol.ts';
-import { listedStateNow } from './states.ts';
+import { listedStateNow } from '../state/states.ts';
 import type { UserAction } from './userAction.ts';
 import { isProven } from '../../engine/fleet/evidence/canary.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';

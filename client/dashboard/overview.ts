@@ -7,7 +7,7 @@ import { type ListedState, type StateName, STATES } from '../../engine/summary/l
 import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import { rankReleases } from '../lines/clusterWaves.ts';
 import { RowDetails } from './rowDetails.ts';
-import { listedStateNow, type StateOf, stateOfSet, statesBeside } from './states.ts';
+import { listedStateNow, type StateOf, stateOfSet, statesBeside } from '../state/states.ts';
 import type { Overview, Row, Sets } from './protocol.ts';
 import { byNeed, fleetRow, keyOf, releaseRow, undecidedIn } from './rows.ts';
 import { gridsOf } from './sets.ts';

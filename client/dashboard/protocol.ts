@@ -5,6 +5,7 @@ import type { ListedState, StateName } from '../../engine/summary/listedState.ts
 import type { Version } from '../../engine/rollout/versions.ts';
 import type { UserAction } from './userAction.ts';
 import type { ApplicationRow } from '../../api/set.ts';
+import type { Wait } from '../text/wait.ts';
 
 // What the server sends to the page. Times are RFC 3339, of the clock of the API server.
 
@@ -172,7 +173,8 @@ export interface WaveLine {
 }
 
 export interface TroubledObject extends ObjectKey {
-  wave: number;
+  /** Absent for a hook. */
+  wave?: number;
   message: string;
   /** Whether it has pods that the page can read, or will have. */
   hasPods: boolean;
@@ -288,6 +290,7 @@ export interface ReleasePage extends Detail {
 
 export interface SetPage extends Detail<SetGrid> {
   type: 'set';
+  wait?: Wait;
   hasFleet: boolean;
   /** What the set says besides its applications. */
   reasons: string[];
@@ -338,6 +341,7 @@ export interface RolloutLine {
 
 export interface FleetPage extends Detail {
   type: 'fleet';
+  wait?: Wait;
   /** The set that has made it. */
   set?: string;
   /** Such as `1.42.3 → 1.43.0`. */

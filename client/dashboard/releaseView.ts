@@ -1,16 +1,16 @@
 import { clusterName } from '../../api/clusterRef.ts';
 import { limitText } from '../../api/duration.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
-import { withPods } from '../why/readWhy.ts';
+import { warningsOf, withPods } from '../why/readWhy.ts';
 import { defined } from '../../engine/objects/value.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { hasPods } from '../../kube/find.ts';
-import { type WhyObject, nextStep, type WhyReport, whyReport } from '../why/whyReport.ts';
+import { hookObjects, type WhyObject, nextStep, type WhyReport, whyReport } from '../why/whyReport.ts';
 import { readInventory } from '../session/inventory.ts';
 import type { WaveState } from '../state/waveStates.ts';
 import { printable, shortDigest } from '../text/text.ts';
 import { timeOf } from '../lines/waveTime.ts';
-import { nextLimit } from './limit.ts';
+import { nextLimit } from '../why/limit.ts';
 import { pruneOffer, releaseOffers, versionBefore } from './offers.ts';
 import type {
   EditLine,
@@ -59,11 +59,13 @@ export async function releaseView(
   }: { lacks: string | undefined; hasSecrets: boolean; member: Membership | undefined; listed: ListedState },
 ): Promise<ReleasePage> {
   const now = watched.now();
-  const [inventory, hide] = await Promise.all([
+  const [inventory, hide, warnings] = await Promise.all([
     readInventory(watched.session, release),
     hidingFor(watched.session, release),
+    warningsOf(watched.session, release),
   ]);
-  const report = whyReport(release, inventory, now);
+  const known = whyReport(release, inventory, now);
+  const report = { ...known, objects: [...hookObjects(known), ...known.objects] };
   const cluster = clusterName(release);
   const [looked, objectsOf] = await Promise.all([
     cluster === undefined
@@ -97,7 +99,10 @@ export async function releaseView(
     ...defined({ login: source?.login }),
     causes: rollbackCauses(release).slice(0, -1).slice(0, CAUSES),
     edits: (release.status?.allowedDrift ?? []).map(editLine),
-    waiting: waitingIn(release, 'unreadable' in inventory ? [] : inventory),
+    waiting: [
+      ...waitingIn(release, 'unreadable' in inventory ? [] : inventory),
+      ...warnings.map((text) => ({ text: printable(text) })),
+    ],
     ...(release.spec.pin !== undefined && {
       pin: printable(
         [`Pinned to ${versionName(pinnedTo(release))}`, pinText(release) ?? []].flat().join(': '),
@@ -155,7 +160,7 @@ function objectLine(object: WhyObject, flags: readonly string[]): TroubledObject
   const { key, wave, health, pods = [], logs } = object;
   return {
     ...key,
-    wave,
+    ...defined({ wave }),
     message: printable(
       health === undefined
         ? 'not assessed yet'

@@ -10,7 +10,7 @@ import { whyReport } from '../why/whyReport.ts';
 import { BackgroundReads } from './backgroundReads.ts';
 import { PodChanges } from './podChanges.ts';
 import { needsInventory, type RowFacts } from './rows.ts';
-import { listedStateNow } from './states.ts';
+import { listedStateNow } from '../state/states.ts';
 import type { Stream } from './tab.ts';
 import type { Watched } from './watched.ts';
 

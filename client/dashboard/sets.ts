@@ -6,13 +6,13 @@ import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
 import { readyOf } from '../lines/setReady.ts';
 import { gridOf, originOf } from '../sets/read.ts';
 import { printable } from '../text/text.ts';
-import { generationOf } from './fleetView.ts';
+import { generationOf, waitIn } from './fleetView.ts';
 import type { ApplicationLine, SetCell, SetGrid, SetPage } from './protocol.ts';
 import { apart } from './prose.ts';
 import type { RowDetails } from './rowDetails.ts';
 import { podCauseOf, rankOf } from './rows.ts';
 import { setOffers } from './setOffers.ts';
-import { setKeyOf, stateOfSet, statesBeside } from './states.ts';
+import { setKeyOf, stateOfSet, statesBeside } from '../state/states.ts';
 import type { Watched } from './watched.ts';
 
 const MAX = { rows: 50, columns: 12 };
@@ -101,6 +101,7 @@ export function setView(
     type: 'set',
     row: gridFor(watched, set, members),
     hasFleet: fleet !== undefined,
+    ...waitIn(rollout),
     generation: fleet === undefined ? '' : generationOf({ fleet, rollout }),
     // The page has the applications, and what `set why` would add.
     reasons: lines

@@ -11,7 +11,7 @@ import { isOfReleases, membershipOf } from './membership.ts';
 import { RowDetails } from './rowDetails.ts';
 import { podCauseOf, rankOf } from './rows.ts';
 import { releasesOf, setView } from './sets.ts';
-import { statesBeside } from './states.ts';
+import { statesBeside } from '../state/states.ts';
 import { storeKey } from '../../api/object.ts';
 
 const RETRY_MS = 3_000;

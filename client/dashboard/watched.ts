@@ -23,7 +23,7 @@ import type { Session } from '../session/session.ts';
 import { serverTime } from '../session/serverTime.ts';
 import type { StateName } from '../../engine/summary/listedState.ts';
 import { releaseCondition } from '../state/readiness.ts';
-import { listedStateNow } from './states.ts';
+import { listedStateNow } from '../state/states.ts';
 import { Mirror } from './mirror.ts';
 
 const BACKOFF = { baseMs: 500, maxMs: 3_000 };

@@ -5,8 +5,8 @@ import { readinessOf } from '../state/readiness.ts';
 import { shortDigest } from '../text/text.ts';
 import { rollbackTarget } from '../../engine/rollout/rollout.ts';
 import { awaitsHealth } from '../../engine/summary/reasons.ts';
-import { policyOf } from '../../engine/objects/policy.ts';
-import { rollsBack } from '../../engine/objects/policy.ts';
+import { policyOf, rollsBack } from '../../engine/objects/policy.ts';
+import { isRollbackAhead } from '../../engine/rollout/verdicts.ts';
 
 /** Times are in milliseconds since the epoch. */
 export interface TimeLimit {
@@ -16,17 +16,14 @@ export interface TimeLimit {
   outcome: string;
 }
 
-/**
- * The deadline of the rollout, if something happens then.
- * @param goesBack whether a rollout that a wave has failed is still rolled back
- */
-export function rolloutDeadline(release: Release, goesBack = false): TimeLimit | undefined {
+/** The deadline of the rollout, if something happens then. */
+export function rolloutDeadline(release: Release): TimeLimit | undefined {
   const { rollout } = release.status ?? {};
   const { reason } = readinessOf(release);
   const isTimed = awaitsHealth(reason) || reason === 'RolloutFailed';
   if (rollout === undefined || release.spec.pin !== undefined || !isTimed) return undefined;
   const until = deadlineOf(release, rollout);
-  const isOpen = rollout.state === 'Progressing' || (rollout.state === 'Failed' && goesBack);
+  const isOpen = rollout.state === 'Progressing' || isRollbackAhead(release);
   if (until === undefined || !isOpen) return undefined;
   return { since: Date.parse(rollout.startedAt), until, outcome: thenText(release, rollout) };
 }

@@ -9,19 +9,40 @@ import { getNamed } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
 import { originIn } from '../../engine/revisions/revision.ts';
 import { wavesOfSet } from './waves.ts';
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
+import type { ListedState } from '../../engine/summary/listedState.ts';
+import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
+import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 
 export interface SetState {
   set: ReleaseSet;
   releases: readonly Release[];
+  /** What its Fleet says by itself. */
+  ofFleet?: ListedState | undefined;
 }
 
 /** A set and its Releases. If no controller runs, none of them is shown as ready. */
 export async function readSet(session: Session, name: string, warn: Warn): Promise<SetState> {
   const scope = { namespace: session.namespace, labelSelector: `${SET_LABEL}=${labelValue(name)}` };
   const stored = await getNamed<ReleaseSet>(session, RESOURCES.ReleaseSet, name);
-  const { items } = await session.client.listAll<Release>(RESOURCES.Release, scope);
+  const [{ items }, ofFleet] = await Promise.all([
+    session.client.listAll<Release>(RESOURCES.Release, scope),
+    stored.spec.fleet && stateOfFleet(session, name),
+  ]);
   const [set, ...releases] = await asShown(session, [stored, ...items] as const, warn);
-  return { set, releases };
+  return { set, releases, ofFleet };
+}
+
+async function stateOfFleet({ client, namespace }: Session, name: string): Promise<ListedState | undefined> {
+  const unseen = unless(isNotFound, isForbidden);
+  const fleet = await client.get<Fleet>(RESOURCES.Fleet, { namespace, name }).catch(unseen);
+  const current = fleet?.status?.rollout;
+  if (fleet === undefined || current === undefined) return undefined;
+  return listedStateOfFleet(
+    fleet,
+    await client.get<FleetRollout>(RESOURCES.FleetRollout, { namespace, name: current }).catch(unseen),
+  );
 }
 
 /** The Releases of a set by the elements of its first two generators. Those of earlier waves come first. */
@@ -54,15 +75,6 @@ export function gridOf({ set, releases }: SetState): Grid {
       };
     }),
   };
-}
-
-/** The names of the Releases in which a change has failed. */
-export function culpritsOf({ status }: ReleaseSet): Set<string> {
-  return new Set(
-    status?.applications?.flatMap(({ release, lastGood, state }) =>
-      state === 'Failed' || lastGood !== undefined ? (release ?? []) : [],
-    ),
-  );
 }
 
 /** Anybody who may edit the Release can have changed the annotation. */

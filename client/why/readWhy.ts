@@ -2,7 +2,7 @@ import { isOwnedByAnother } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { leftNamespaceText } from '../../engine/status/warnings.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import { KubeError, unlessGone } from '../../kube/transport/errors.ts';
+import { isForbidden, isNotFound, KubeError, unless, unlessGone } from '../../kube/transport/errors.ts';
 import { CliProblem, type Warn } from '../base/problem.ts';
 import { readLogLines, readPods } from '../pods/readPods.ts';
 import { asShown } from '../session/controllers.ts';
@@ -21,6 +21,10 @@ import {
   SHOWN_OBJECTS,
 } from './whyReport.ts';
 import { type Hide, hidingFor } from '../pods/hiding.ts';
+import { SET_LABEL } from '../../api/annotations.ts';
+import { RESOURCES } from '../../api/group.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { statesBeside } from '../state/states.ts';
 
 export interface WhyRequest {
   /** Also read the log of a failing container. */
@@ -36,14 +40,12 @@ export async function readWhy(
   { logs, now, warn }: WhyRequest,
 ): Promise<WhyReport> {
   const [release] = await asShown(session, [await getRelease(session, name)] as const, warn);
-  const inventory = await readInventory(session, release);
-  const known = whyReport(release, inventory, now());
-  const { leftData } = release.status ?? {};
-  const left = [
-    ...(await leftNamespaces(session, release)),
-    ...(leftData === undefined ? [] : await (await import('./leftData.ts')).leftDataLines(session, leftData)),
-  ];
-  const report = { ...known, warnings: left };
+  const [inventory, warnings, sets] = await Promise.all([
+    readInventory(session, release),
+    warningsOf(session, release),
+    setsOf(session, release),
+  ]);
+  const report = { ...whyReport(release, inventory, now()), standing: statesBeside(sets)(release), warnings };
   if (report.objects.length === 0) return report;
   const hide = await hidingFor(session, release);
   return await withTarget(session, release, (target) => withPods(target, report, { logs, hide })).catch(
@@ -52,6 +54,25 @@ export async function readWhy(
       return withoutPods(report, error);
     },
   );
+}
+
+/** The set that has generated it, if you may read that. */
+async function setsOf({ client, namespace }: Session, { metadata }: Release): Promise<ReleaseSet[]> {
+  const name = metadata.labels?.[SET_LABEL];
+  if (name === undefined) return [];
+  const set = await client
+    .get<ReleaseSet>(RESOURCES.ReleaseSet, { namespace, name })
+    .catch(unless(isNotFound, isForbidden));
+  return set === undefined ? [] : [set];
+}
+
+/** See `WhyReport.warnings`. */
+export async function warningsOf(session: Session, release: Release): Promise<string[]> {
+  const { leftData } = release.status ?? {};
+  return [
+    ...(await leftNamespaces(session, release)),
+    ...(leftData === undefined ? [] : await (await import('./leftData.ts')).leftDataLines(session, leftData)),
+  ];
 }
 
 /** No watch tells the controller when a Namespace that it has left is deleted or adopted. If you may not read one, it is named all the same. */

@@ -1,6 +1,6 @@
 // What `apply` and `rollback` show while they wait. It leaves the outcome to their report.
 import type { Release } from '../../api/release.ts';
-import { deadlineOf, rolloutDeadline } from '../../client/lines/deadline.ts';
+import { rolloutDeadline } from '../../client/lines/deadline.ts';
 import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
@@ -11,7 +11,7 @@ import { type Cause, causeIn } from './causes.ts';
 import { versionName, withVersionNames } from './versionName.ts';
 import { failsCommand } from '../../engine/summary/reasons.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
-import { isRollbackAhead, isRolledBack } from '../../engine/rollout/verdicts.ts';
+import { isRolledBack } from '../../engine/rollout/verdicts.ts';
 
 /** Until then, a log leaves out the states that a quick rollout only passes through (ms). */
 const QUIET_MS = 5_000;
@@ -96,10 +96,7 @@ function courseText(release: Release, when: (until: number) => string): string |
   const earlier = versionName(release, lastHealthy?.renderRef);
   if (isRolledBack(release)) return `going back to ${earlier}`;
   if (isBeforeApply(release)) return undefined;
-  const until =
-    rollout.state === 'Failed' && isRollbackAhead(release)
-      ? deadlineOf(release, rollout)
-      : rolloutDeadline(release)?.until;
+  const until = rolloutDeadline(release)?.until;
   if (until === undefined) return undefined;
   const goesBack =
     policyOf(release).rollsBack && lastHealthy !== undefined && lastHealthy.renderRef !== rollout.renderRef;

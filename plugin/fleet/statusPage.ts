@@ -8,9 +8,10 @@ import { ago } from '../../client/text/text.ts';
 import { type FleetState, MAX_NAMED } from '../../client/fleet/read.ts';
 import { fleetCondition } from './table.ts';
 import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
-import { span } from '../../client/text/span.ts';
 import { type Wave, number, isBegun, waveState, soaked } from '../../client/lines/fleetWaves.ts';
 import { mixedWarnings } from '../../engine/fleet/warnings.ts';
+import { endText } from '../../client/text/wait.ts';
+import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
 
 /** The page of `fleet status`: what the Fleet does, and how far each wave is. */
 export function fleetPage(state: FleetState, page: Page): string[] {
@@ -37,12 +38,13 @@ export function fleetPage(state: FleetState, page: Page): string[] {
 
 function verdict(
   { fleet }: FleetState,
-  { spec, status = {} }: FleetRollout,
+  rollout: FleetRollout,
   now: Date,
 ): { tone: 'good' | 'bad' | 'warn' | 'plain'; text: string } {
+  const { spec, status = {} } = rollout;
   const { state, pause, waiting, wave = 0 } = status;
   const { total = 0, updated = total, ready = total, skipped = 0 } = fleet.status?.members ?? {};
-  if (state === 'Completed' && updated === total && ready + skipped < total)
+  if (listedStateOfFleet(fleet, rollout).state === 'Degraded' && updated === total)
     return {
       tone: 'warn',
       text: `runs ${spec.version}, and ${total - skipped - ready} of ${total} members are not ready`,
@@ -60,18 +62,6 @@ function verdict(
     tone: 'plain',
     text: `is updating wave ${wave}: ${waiting?.message ?? 'the wave begins'}${endText(waiting, now)}`,
   };
-}
-
-/** When a wait ends, to follow its message. */
-export function endText(waiting: FleetRolloutStatus['waiting'], now: Date): string {
-  if (waiting?.until === undefined) return '';
-  const leftMs = Date.parse(waiting.until) - now.getTime();
-  const left = span(Math.max(0, leftMs));
-  // A soak whose time is over may still wait for members that start.
-  if (waiting.for === 'Soak') return leftMs > 0 ? ` (${left} left)` : '';
-  return waiting.for === 'Window' || waiting.for === 'Requirement'
-    ? ` (until ${waiting.until}, in ${left})`
-    : ` (it pauses in ${left} otherwise)`;
 }
 
 /** The first of so many. */

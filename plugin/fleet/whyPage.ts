@@ -3,13 +3,14 @@ import type { FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
 import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
-import { endText, leftBehind, leftOutText } from './statusPage.ts';
+import { leftBehind, leftOutText } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';
 import { fleetCondition } from './table.ts';
 import { failingText, lateText, nextText, recoveredText } from '../../client/lines/fleetWhy.ts';
 import { commands, ending, holdLines } from './whyAdvice.ts';
 import { isOutage } from '../../engine/fleet/state/outage.ts';
+import { endText } from '../../client/text/wait.ts';
 
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
 export function whyPage(state: FleetState & { causes: Causes }, page: Page): string[] {

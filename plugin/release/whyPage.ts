@@ -1,18 +1,16 @@
 import { clusterAt, clusterName } from '../../api/clusterRef.ts';
 import { count } from '../../api/text.ts';
-import { waitsForHealth } from '../../engine/hooks/sync.ts';
 import { limitText } from '../../api/duration.ts';
 import { stripVTControlCharacters } from 'node:util';
 import { defined } from '../../engine/objects/value.ts';
 import { describe } from '../../api/object.ts';
-import type { HookStatus, Release } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { STATES } from '../../engine/summary/listedState.ts';
 import { field, headline, joinSections, type Page, paragraph, whatToDo } from '../../client/lines/page.ts';
 import { remedyFactsOf, remedyFor, remedyForNoStatus } from '../../engine/summary/remedies.ts';
-import { reasonOf, listedStateIn } from '../../client/state/readiness.ts';
+import { reasonOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
-import { ageOf, printable, shortDigest } from '../../client/text/text.ts';
+import { ageOf, printable } from '../../client/text/text.ts';
 import { durationOf, observedData } from '../waves/page.ts';
 import { timeOf } from '../../client/lines/waveTime.ts';
 import { hookTable, strandedHookTable } from './hookTable.ts';
@@ -27,18 +25,18 @@ import {
   SHOWN_OBJECTS,
 } from '../../client/why/whyReport.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
+import { gateOutcome } from '../../client/why/limit.ts';
 
 /** The output of `release why -o json`: like the page, but with all objects and exact times. */
 export function whyData(report: WhyReport): Record<string, unknown> {
-  const { release, readiness, waves, gate, objects } = report;
+  const { release, readiness, standing, hooks, waves, gate, objects } = report;
   const { name, namespace } = release.metadata;
   const { status, reason, message, since } = readiness;
-  const hooks = hooksOf(report);
   return {
     namespace,
     name,
     ready: { status, reason, message, since },
-    standing: listedStateIn(release, readiness),
+    standing,
     ...defined({ cluster: clusterAt(release), login: release.status?.source?.login }),
     waves: {
       applied: waves.filter(({ startedAt }) => startedAt !== undefined).length,
@@ -93,7 +91,7 @@ export function whyPage(report: WhyReport, page: Page): string[] {
       warning.split(' – ').flatMap((line, at) => field(page, at === 0 ? 'Warning' : '', line, 'warn')),
     ),
     gateFacts(report, page),
-    hookTable(hooksOf(report), page),
+    hookTable(report.hooks, page),
     strandedHookTable(report.release, page),
     objectsHeading(report),
     ...objects.slice(0, SHOWN_OBJECTS).map((object) => objectSection(object, page)),
@@ -103,10 +101,9 @@ export function whyPage(report: WhyReport, page: Page): string[] {
 }
 
 /** The same state and sentence as on every other page. */
-function verdict({ release, readiness }: WhyReport, page: Page): string[] {
+function verdict({ release, readiness, standing: { state, summary } }: WhyReport, page: Page): string[] {
   const { name, namespace = '' } = release.metadata;
   const { reason, since, tone } = readiness;
-  const { state, summary } = listedStateIn(release, readiness);
   const detail = reason === '-' ? '' : ` (${reason}, for ${ageOf(since, page.now)})`;
   return [
     ...headline(page, `Release ${name} in ${namespace}`, `: ${STATES[state].word}${detail}`, tone),
@@ -134,7 +131,11 @@ function gateFacts({ gate, release, waves }: WhyReport, page: Page): string[] {
       'Waiting',
       `for ${span(now - since)}, ${deadline === undefined ? untilText(gate, now) : 'until the deadline of the rollout'}`,
     ),
-    ...field(page, until === undefined || now < until ? 'Then' : 'Now', thenText(gate, release) + otherwise),
+    ...field(
+      page,
+      until === undefined || now < until ? 'Then' : 'Now',
+      gateOutcome(gate, release) + otherwise,
+    ),
   ];
 }
 
@@ -144,37 +145,6 @@ function untilText({ verdict: { until }, limitMs }: WhyGate, now: number): strin
   return now < until
     ? `${span(until - now)} left of ${limit}`
     : `the limit of ${limit} passed ${span(now - until)} ago`;
-}
-
-/** What happens at the time limit. Even after it, the next wave is applied if the objects become healthy. */
-function thenText({ verdict, wave, after, onFailure, goesBack }: WhyGate, { spec, status }: Release): string {
-  const lastHealthy = shortDigest(status?.lastHealthy?.renderRef ?? '');
-  // A failed wave ends the sync request.
-  const again =
-    spec.syncPolicy?.mode === 'Manual' && spec.pin === undefined ? ' and you request a sync again' : '';
-  const goesOn = `wave ${wave} is applied when wave ${after} is healthy`;
-  if (verdict.until === undefined) return goesOn;
-  const outcomes = {
-    WaveFailed: 'the wave fails (WaveFailed)',
-    RolloutFailed: goesBack
-      ? `the rollout fails (RolloutFailed), and the Release is rolled back to ${lastHealthy} at its deadline`
-      : 'the rollout fails (RolloutFailed) and nothing is rolled back',
-    RolledBack: `the Release is rolled back to the last healthy version, ${lastHealthy}`,
-  };
-  if (verdict.gate === 'failed')
-    return goesBack
-      ? `${goesOn}${again}; otherwise the Release is rolled back to ${lastHealthy} at its deadline`
-      : `${goesOn}${again}`;
-  const outcome = outcomes[onFailure.applied];
-  return onFailure.applied === 'RolledBack'
-    ? outcome
-    : `${outcome}; wave ${wave} is still applied if wave ${after} becomes healthy later${again}`;
-}
-
-/** All hooks of the sync if one of them blocks the Release, waits for it or has failed; otherwise none. */
-function hooksOf({ readiness, release }: WhyReport): readonly HookStatus[] {
-  const { hooks = [] } = release.status ?? {};
-  return isCausedBy(readiness.reason, 'Hook') || hooks.some(waitsForHealth) ? hooks : [];
 }
 
 function objectsHeading({ release, objects, gate, waves }: WhyReport): string[] {

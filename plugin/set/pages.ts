@@ -2,12 +2,14 @@ import type { Release } from '../../api/release.ts';
 import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
 import { count } from '../../api/text.ts';
 import type { SetPlan } from '../../client/sets/plan.ts';
-import { culpritsOf, type Grid, gridOf, type SetState, originOf } from '../../client/sets/read.ts';
+import { type Grid, gridOf, type SetState, originOf } from '../../client/sets/read.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { field, headline, joinSections, type Page, paragraph, section } from '../../client/lines/page.ts';
 import { type Cell, type Column, table, listTable } from '../page/table.ts';
 import { readyOf } from '../../client/lines/setReady.ts';
+import { culpritsOf, stateOfSet } from '../../client/state/states.ts';
+import { STATES } from '../../engine/summary/listedState.ts';
 
 /** More columns than this do not fit a terminal. */
 const MAX_COLUMNS = 8;
@@ -35,9 +37,10 @@ export const setTable = listTable<ReleaseSet>((wide, now) => {
 });
 
 /** @param verb the command that shows it, which it does not recommend again */
-export function verdict(set: ReleaseSet, page: Page, verb: 'status' | 'why'): string[] {
+export function verdict({ set, ofFleet }: SetState, page: Page, verb: 'status' | 'why'): string[] {
   const { name, namespace = '' } = set.metadata;
   const { isReady, reason, message } = readyOf(set);
+  const { state, summary } = stateOfSet(set, ofFleet);
   return [
     ...headline(
       page,
@@ -45,6 +48,7 @@ export function verdict(set: ReleaseSet, page: Page, verb: 'status' | 'why'): st
       `: ${isReady ? 'ready' : 'not ready'} (${reason})`,
       isReady ? 'good' : 'warn',
     ),
+    ...(isReady ? [] : paragraph(page, `${STATES[state].word}: ${summary}`)),
     ...paragraph(
       page,
       message
@@ -65,7 +69,8 @@ const APPLICATIONS: Column<ApplicationRow>[] = [
 ];
 
 /** The page of `set status`: its state, and each Release in a grid of the first two generators. */
-export function setPage({ set, releases }: SetState, page: Page): string[] {
+export function setPage(state: SetState, page: Page): string[] {
+  const { set, releases } = state;
   const { name, namespace = '' } = set.metadata;
   const { revision = '-', orphaned, applications = [] } = set.status ?? {};
   const { columns, rows } = gridOf({ set, releases });
@@ -90,7 +95,7 @@ export function setPage({ set, releases }: SetState, page: Page): string[] {
           shrinkTo: 10,
         }));
   return joinSections([
-    verdict(set, page, 'status'),
+    verdict(state, page, 'status'),
     [
       ...field(page, 'Revision', revision),
       ...field(

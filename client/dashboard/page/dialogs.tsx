@@ -69,7 +69,7 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
   const isInVain = compares?.isAbandoned === true && wish.force !== true && wish.verb !== 'release unpin';
   const found = isInVain ? { changed: [], deleted: 0 } : compares;
   const complete = {
-    ...filled(offer.value, version.value, reason.value),
+    ...filled(offer.value, version.value.trim(), reason.value.trim()),
     ...(isForced.value && { force: true }),
   };
   const submit = async (event: Event): Promise<void> => {
@@ -164,6 +164,7 @@ function Field({
       {label}
       <input
         required={isRequired}
+        {...(isRequired && { pattern: String.raw`.*\S.*`, title: 'Spaces alone are not enough.' })}
         value={value.value}
         onInput={({ currentTarget }) => (value.value = currentTarget.value)}
       />

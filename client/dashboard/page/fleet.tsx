@@ -1,7 +1,7 @@
 import type { FleetPage } from '../protocol.ts';
 import { Actions } from './actions.tsx';
 import { FleetWaves, MemberLink, Members } from './members.tsx';
-import { grouped, Gone, Link, Pods, Said, Since, State } from './parts.tsx';
+import { grouped, Gone, Link, Pods, Said, Since, State, Waits } from './parts.tsx';
 import { fleet, gone } from './state.ts';
 
 export function Fleet() {
@@ -39,6 +39,7 @@ function Page({ page }: { page: FleetPage }) {
               {text.slice(member.length)} <Pods pods={pods} />
             </p>
           ))}
+          {page.wait !== undefined && <Waits wait={page.wait} said={[row.summary]} />}
           {then !== undefined && <p class="then">then: {then}</p>}
         </div>
         {row.since !== undefined && (

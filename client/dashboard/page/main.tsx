@@ -22,6 +22,7 @@ import {
   hidden,
   isLive,
   isShared,
+  lastNews,
   release,
   route,
   routeOf,
@@ -138,7 +139,7 @@ function Bars() {
       )}
       {connection.value === 'stopped' && !isShared.value && (
         <p role="alert">
-          Stopped. Run <code>kubectl convoy dashboard</code> again.
+          Stopped. Run <code>kubectl convoy dashboard</code> again. What you see is from {lastNews()}.
         </p>
       )}
       {trouble.value !== undefined && <Outage {...trouble.value} />}
@@ -196,8 +197,8 @@ listenToKeys(() => keys.help());
 addEventListener('popstate', () =>
   batch(() => {
     const next = routeOf(location.pathname);
-    // On the page of a Fleet, the search is for its members.
-    if (next.page === 'fleet' || route.value.page === 'fleet') find.value = '';
+    // On the page of a Fleet or a set, the search is for its members.
+    if ([next, route.value].some(({ page }) => page === 'fleet' || page === 'set')) find.value = '';
     gone.value = undefined;
     release.value = undefined;
     fleet.value = undefined;

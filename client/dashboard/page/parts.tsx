@@ -7,6 +7,7 @@ import type { PodCause } from '../protocol.ts';
 import { apart, shortened } from '../prose.ts';
 import { open } from './server.ts';
 import { calmNow, hello, here, hidden, now, route } from './state.ts';
+import { endText, type Wait } from '../../text/wait.ts';
 
 /** A state with its sign, its word and its color, so that no color has to be known. Pods that fail make it trouble. */
 export function State({ state, pods }: { state: StateName; pods?: PodCause | undefined }) {
@@ -167,4 +168,17 @@ export function Command({ text }: { text: string }) {
 /** `10,000`. The first call of `toLocaleString` would delay the first rows. */
 export function grouped(count: number): string {
   return String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
+}
+
+/** What the rollout of a Fleet waits for and until when, as in `fleet why`. @param said what the page says already */
+export function Waits({ wait, said }: { wait: Wait; said: readonly string[] }) {
+  const end = useTimed(() => endText(wait, new Date(now())), [wait.for, wait.until]);
+  const isSaid = said.some((line) => line.toLowerCase().includes(wait.message.toLowerCase()));
+  return (
+    <p>
+      It has waited for <Since time={wait.since} />
+      {!isSaid && `: ${wait.message}`}
+      <span class="time">{end}</span>.
+    </p>
+  );
 }

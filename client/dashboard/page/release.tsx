@@ -191,7 +191,7 @@ function Troubled({ row, object }: { row: Row; object: TroubledObject }) {
         {message}
       </summary>
       <p>
-        In wave {wave}
+        {wave === undefined ? 'A hook' : `In wave ${wave}`}
         {namespace !== '' && `, namespace ${namespace}`}
       </p>
       {pods.map((line) => (

@@ -2,8 +2,8 @@ import { sentence } from '../../../api/text.ts';
 import type { StateName } from '../../../engine/summary/listedState.ts';
 import type { ApplicationLine, SetGrid, SetPage } from '../protocol.ts';
 import { Actions } from './actions.tsx';
-import { Command, Fold, Gone, Link, Pods, Said, Short, State } from './parts.tsx';
-import { gone, here, set, sets } from './state.ts';
+import { Command, Fold, Gone, Link, Pods, Said, Short, State, Waits } from './parts.tsx';
+import { find, gone, here, set, sets } from './state.ts';
 
 /** Each ReleaseSet as a grid. One that is not ready is open. */
 export function Sets({ areReady }: { areReady: boolean }) {
@@ -26,7 +26,9 @@ export function SetDetail() {
   if (gone.value !== undefined) return <Gone name={gone.value} />;
   const { value: page } = set;
   if (page === undefined) return <p class="empty">Reading the set …</p>;
-  const { row, hasFleet, reasons, applications } = page;
+  const { row, hasFleet, reasons } = page;
+  const isFound = (one: { name: string } | null): boolean => one?.name.includes(find.value) === true;
+  const applications = page.applications.filter(isFound);
   const { namespace, name } = row;
   const ofRollout = page.offers.filter(({ wish }) => wish.application === undefined);
   return (
@@ -46,6 +48,7 @@ export function SetDetail() {
           {reasons.map((line) => (
             <Said key={line} text={line} />
           ))}
+          {page.wait !== undefined && <Waits wait={page.wait} said={reasons} />}
         </div>
       </section>
       {ofRollout.length > 0 && <Actions page={{ ...page, offers: ofRollout }} />}
@@ -61,7 +64,7 @@ export function SetDetail() {
       )}
       <section aria-label="Releases">
         <h2>Releases</h2>
-        <Grid grid={row} />
+        <Grid grid={{ ...row, rows: row.rows.filter((one) => isFound(one) || one.cells.some(isFound)) }} />
       </section>
     </main>
   );

@@ -47,7 +47,14 @@ export const more = signal(0);
 /** How far the clock of the API server is ahead of the time since this page was loaded. */
 const origin = signal(Date.now());
 const tick = signal(performance.now());
-setInterval(() => (tick.value = performance.now()), 1000);
+// Without a connection, no time is counted down.
+setInterval(() => connection.value === 'stopped' || (tick.value = performance.now()), 1000);
+let receivedAt = new Date();
+
+/** The time of day of the last message. */
+export function lastNews(): string {
+  return receivedAt.toLocaleTimeString();
+}
 
 /** The time of the API server. The clock of this machine may be wrong. */
 export function now(): number {
@@ -95,6 +102,7 @@ function without(all: Readonly<Record<string, Row>>, keys: ReadonlySet<string>):
 /** Takes over a message of the server. */
 export function receive(message: Message): void {
   connection.value = 'live';
+  receivedAt = new Date();
   switch (message.type) {
     case 'hello':
       setClock(message.now);

@@ -92,3 +92,12 @@ export async function barriersOf(page: Page): Promise<string[]> {
     .analyze();
   return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
 }
+
+/** Opens the dialog of an action, also of one behind "More". */
+export async function dialogOf(page: Page, label: RegExp) {
+  const button = page.getByRole('button', { name: label, includeHidden: true }).first();
+  await button.waitFor({ state: 'attached' });
+  if (!(await button.isVisible())) await page.getByText('More', { exact: true }).click();
+  await button.click();
+  return page.getByRole('dialog');
+}

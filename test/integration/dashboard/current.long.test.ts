@@ -97,6 +97,7 @@ test('After the command has stopped, the last data is grey and the actions are o
   expect(await color()).toBe('rgb(10, 74, 140)');
   running.interrupt();
   await page.getByText('○ not live').waitFor();
+  await page.getByText(/What you see is from \d/).waitFor();
   expect(await color()).toBe('rgb(74, 81, 92)');
   expect(await page.locator('#actions button[aria-disabled=false]').count()).toBe(0);
 });

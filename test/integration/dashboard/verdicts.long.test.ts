@@ -1,14 +1,16 @@
 // The page says what the commands say (docs/guides/dashboard.md, "Actions").
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { API_VERSION } from '../../../api/group.ts';
+import { API_VERSION, GROUP } from '../../../api/group.ts';
 import { CANARY } from '../../support/canary.ts';
 import { configMapYaml } from '../../support/releases.ts';
-import { claimOf, configMapIn, deploymentIn, sourceOf } from '../../support/wavedObjects.ts';
+import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
 import { NAME, useReleases } from '../controller/fixture.ts';
 import { SET, useSet } from '../controller/sets/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
-import { usePages } from './browser.ts';
+import { dialogOf, usePages } from './browser.ts';
+import { hookYaml } from '../controller/hookObjects.ts';
+import { FLEET_HOLD } from '../../../api/annotations.ts';
 
 const releases = useReleases();
 const set = useSet(releases);
@@ -20,14 +22,6 @@ async function open(path = `/releases/${releases.namespace}/${NAME}`): Promise<P
   const page = await pages.open(dashboard.url);
   await page.goto(dashboard.origin + path);
   return page;
-}
-
-async function dialogOf(page: Page, label: RegExp) {
-  const button = page.getByRole('button', { name: label, includeHidden: true }).first();
-  await button.waitFor({ state: 'attached' });
-  if (!(await button.isVisible())) await page.getByText('More', { exact: true }).click();
-  await button.click();
-  return page.getByRole('dialog');
 }
 
 const claim = claimOf('data') as { metadata: object };
@@ -72,7 +66,11 @@ test('A claim that is deleted after its grace is not called left behind', async 
 });
 
 test('After a rollback, Sync changes nothing, and Start again applies the version that has failed', async () => {
-  await releases.create({ source: { inline: sourceOf(deploymentIn({ wave: 0 }, 'web')) } });
+  await releases.create({
+    source: { inline: sourceOf(deploymentIn({ wave: 0 }, 'web')) },
+    healthAssessment: { deadline: '1m' },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
+  });
   await releases.ready('Applied');
   await releases.inlineWithin('3s', sourceOf(deploymentIn({ wave: 0 }, 'web', { fail: 'crash' })));
   await releases.ready('RolledBack');
@@ -155,7 +153,7 @@ test('The live YAML hides only the value from a Secret, and follows a new versio
 });
 
 test('A gate without a limit says so, and a pin stays visible while the Release is suspended', async () => {
-  await releases.create({ source: { inline: sourceOf(KEPT) } });
+  await releases.create({ source: { inline: sourceOf(KEPT) }, healthAssessment: {} });
   await releases.ready('Applied');
   const gated = [
     deploymentIn({ wave: 0 }, 'web', { fail: 'crash' }),
@@ -167,6 +165,16 @@ test('A gate without a limit says so, and a pin stays visible while the Release 
   await page.getByText(/waits at its gate for .*, without a time limit/).waitFor();
   await releases.patch({ spec: { pin: { history: 1, reason: 'INC-1' }, suspend: true } });
   await page.getByText(/Pinned to #1: INC-1/).waitFor();
+});
+
+test('A failed hook shows its pod, and the command for its log', async () => {
+  await releases.create({
+    source: { inline: `${sourceOf(KEPT)}\n---\n${hookYaml('migrate', 'preSync', { fail: 'exit' })}` },
+  });
+  await releases.ready('HookFailed');
+  const objects = (await open()).getByRole('region', { name: 'Objects that are not healthy' });
+  await objects.getByText(/preSync hook migrate failed/).click();
+  await objects.getByText(/kubectl .*(?:logs|describe)/).waitFor();
 });
 
 test('The command ends if its port is in use', async () => {
@@ -220,4 +228,92 @@ test('If the source of a set has moved on, Update now shows the new list and ask
   const { status } = await set.until('Progressing');
   await dialog.getByText(`--version ${status?.generated ?? ''}`).waitFor();
   expect(await releases.dataOf('web-prod')).toEqual({ mode: 'one' });
+});
+
+/** A set of the Releases staging and prod, each with a Deployment. */
+function setOf(fate: Fate) {
+  const inline = sourceOf(deploymentIn({ wave: 0 }, '<< env.name >>', fate));
+  return {
+    generators: [{ as: 'env', list: [{ name: 'staging' }, { name: 'prod' }] }],
+    application: "'web'",
+    template: {
+      metadata: { name: '<< env.name >>', labels: { 'convoy.kumodo.io/account': '<< env.name >>' } },
+      spec: { source: { inline } },
+    },
+    fleet: {
+      ownAccounts: ['staging'],
+      canary: { soak: '1s' },
+      waves: [{ soak: '1s', approval: 'Required' }],
+    },
+  };
+}
+
+test('The list begins with pods that fail, before a healthy set', async () => {
+  await set.create(setOf({}));
+  await set.until('ReleasesReady');
+  await releases.create({
+    source: { inline: sourceOf(deploymentIn({ wave: 0 }, 'web', { fail: 'crash' })) },
+  });
+  const page = await open('/');
+  await page
+    .getByText(/CrashLoopBackOff/)
+    .first()
+    .waitFor();
+  await page
+    .getByText(/1 (?:failing|degraded)/)
+    .first()
+    .waitFor();
+  expect(await page.getByRole('main').innerText()).toMatch(/CrashLoopBackOff[^]*set .*addons/);
+});
+
+test('The page of a Fleet names the pods of a canary that crashes, and a member that is left out', async () => {
+  await set.create(setOf({}));
+  await set.until('ReleasesReady');
+  await releases.cluster.kubectl(
+    'annotate',
+    '-n',
+    releases.namespace,
+    'releases.core.convoy.kumodo.io/prod',
+    `${FLEET_HOLD}=true`,
+  );
+  await set.edit(setOf({ fail: 'crash' }));
+  const page = await open(`/fleets/${releases.namespace}/${SET}`);
+  await page
+    .getByRole('region', { name: 'State' })
+    .getByText(/CrashLoopBackOff/)
+    .first()
+    .waitFor();
+  await page.getByText(/^Left out \(/).waitFor();
+});
+
+test('Without the verb approve, the button is off and names the right', async () => {
+  await set.create(setOf({}));
+  await set.until('ReleasesReady');
+  await set.edit(setOf({ hasProbe: true }));
+  const [user, own] = [`editor-${releases.namespace}`, ['-n', releases.namespace]];
+  const kinds = ['releases', 'releasesets', 'fleets', 'fleetrollouts', 'fleetactions'].map(
+    (one) => `${one}.${GROUP}`,
+  );
+  await releases.cluster.kubectl(
+    ...own,
+    'create',
+    'role',
+    'editor',
+    '--verb=get,list,watch,create',
+    `--resource=${kinds.join()}`,
+  );
+  await releases.cluster.kubectl(
+    ...own,
+    'create',
+    'rolebinding',
+    'editor',
+    '--role=editor',
+    `--user=${user}`,
+  );
+  const dashboard = await pages.start(own, { kubeconfig: await releases.cluster.kubeconfigFor(user) });
+  const page = await pages.open(dashboard.url);
+  await page.goto(`${dashboard.origin}/sets/${releases.namespace}/${SET}`);
+  const button = page.getByRole('button', { name: /^Approve/ });
+  await button.getByText(/^Needs: approve fleets/).waitFor();
+  expect(await button.getAttribute('aria-disabled')).toBe('true');
 });

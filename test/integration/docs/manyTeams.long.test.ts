@@ -106,9 +106,7 @@ test('Three teams share one login and two clusters', async () => {
     'names Cluster prod in clusters, which does not list shop',
   );
   const add = 'kubectl convoy cluster add staging -n clusters --target-context staging';
-  await expect(run(admin, `${add} --grant cluster-admin; ${add} --team ads`)).rejects.toThrow(
-    'ads would get cluster-admin',
-  );
+  expect(await run(admin, `${add} --grant cluster-admin; ${add} --team ads`)).toMatch(/^ads +edit /m);
   expect(await run(admin, 'kubectl convoy cluster add prod -n clusters --target-context prod')).toContain(
     'For a Release in search, mail:',
   );

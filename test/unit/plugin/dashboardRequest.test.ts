@@ -10,13 +10,13 @@ test.each([
   [{ ...WISH, to: '--as=admin' }, 'invalid field "to"'],
   [{ ...WISH, reason: ['a'] }, 'invalid field "reason"'],
   [{ ...WISH, kubeconfig: '/x' }, 'invalid field "kubeconfig"'],
-  [{ ...WISH, namespace: '' }, 'needs the field namespace'],
+  [{ ...WISH, namespace: '' }, 'needs a namespace that is not empty'],
 ])('The request %j of the page is rejected: %s', (wish, why) => {
   expect(() => readUserAction(wish)).toThrow(why);
 });
 
 test('A pin without a reason is rejected before any request', async () => {
   await expect(perform({} as Session, readUserAction({ ...WISH, reason: ' ' }))).rejects.toThrow(
-    'needs the field reason',
+    'needs a reason that is not empty',
   );
 });

@@ -141,7 +141,7 @@ test(
       'new-staging': 1,
     });
     expect((await run('status', SET)).stdout).toMatch(
-      /^apps\/web +Failed +1\/2[^]*^staging .* FAILED \w{7}\nprod /m,
+      /^apps\/web +Failed +1\/2[^]*^staging .* FAILED \w{7}, runs \w{7}\nprod /m,
     );
     expect((await run('why', SET)).stdout).toMatch(
       /fleet set-version addons \S+ --expedite --application apps\/web/,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { setOffers } from '../../../../client/dashboard/setOffers.ts';
-import { stateOfSet } from '../../../../client/dashboard/states.ts';
+import { stateOfSet } from '../../../../client/state/states.ts';
 import { commandText } from '../../../../client/dashboard/userAction.ts';
 
 const metadata = { name: 'apps', namespace: 'shop', generation: 1 };

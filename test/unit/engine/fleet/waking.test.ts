@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { FleetSpec } from '../../../../api/fleet/fleet.ts';
 import type { FleetWave } from '../../../../api/fleet/wave.ts';
-import { endText } from '../../../../plugin/fleet/statusPage.ts';
+import { endText } from '../../../../client/text/wait.ts';
 import { MINUTE, SECOND, START } from './server.ts';
 import { Estate, FIRST } from './truth/estate.ts';
 import { KINDS } from './truth/instance.ts';

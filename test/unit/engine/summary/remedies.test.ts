@@ -5,6 +5,7 @@ import { unreadable } from '../../../../source/read/unreadable.ts';
 import { type ReasonDoc, REASONS } from '../../../../api/conditions.ts';
 import { remedyFactsOf, remedyFor } from '../../../../engine/summary/remedies.ts';
 import { summaryOf } from '../../../../engine/summary/listedState.ts';
+import { haltOf } from '../../../../controller/base/haltOf.ts';
 
 const RELEASE = { namespace: 'apps', name: 'podinfo' };
 const reasons = Object.entries<ReasonDoc>({ ...REASONS.Applied, ...REASONS.Healthy, ...REASONS.Ready });
@@ -108,7 +109,8 @@ it.each([
     request: 'get',
   }),
 ])('A source that lacks rights gets advice on rights: $serverMessage', (error) => {
-  const failure = { stage: 'Source', message: unreadable(error, 'Secret values').message };
+  const { stage, message, lacksRights } = haltOf(unreadable(error, 'Secret values'));
+  const failure = { stage, message, lacksRights };
   const release = {
     metadata: RELEASE,
     spec: { clusterRef: { name: 'prod' } },

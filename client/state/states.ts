@@ -1,4 +1,4 @@
-// The state of a Release, a set and its Fleet. All pages take it from here, so that one failure has one state.
+// The state of a Release, a set and its Fleet. Commands and pages take it from here, so that one failure has one state.
 import { SET_LABEL } from '../../api/annotations.ts';
 import { SET_REASONS, type SetReason } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
@@ -9,8 +9,7 @@ import { count, firstLines, sentence } from '../../api/text.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { ListedState, StateName } from '../../engine/summary/listedState.ts';
 import { readyOf } from '../lines/setReady.ts';
-import { culpritsOf } from '../sets/read.ts';
-import { listedStateIn, readinessOf } from '../state/readiness.ts';
+import { listedStateIn, readinessOf } from './readiness.ts';
 import { printable } from '../text/text.ts';
 
 const listedStates = new WeakMap<Release, ListedState>();
@@ -90,4 +89,13 @@ const USUAL: Readonly<Record<Exclude<SetReason, 'ReleasesReady'>, ListedState>> 
 
 function namesOf(rows: readonly ApplicationRow[]): string {
   return printable(firstLines(rows, 3, ({ name }) => name).join(', '));
+}
+
+/** The names of the Releases in which a change has failed. */
+export function culpritsOf({ status }: ReleaseSet): Set<string> {
+  return new Set(
+    status?.applications?.flatMap(({ release, lastGood, state }) =>
+      state === 'Failed' || lastGood !== undefined ? (release ?? []) : [],
+    ),
+  );
 }
