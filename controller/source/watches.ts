@@ -49,7 +49,7 @@ export class SourceWatches {
    * Resolves once the sources of a Release are watched, so that no change after a later fetch is missed.
    * @throws Halt `SourceFailed` if they cannot be watched; the Release is woken when they can
    */
-  async follow(key: string, release: Release, signal: AbortSignal): Promise<void> {
+  async follow(key: string, release: Pick<Release, 'metadata' | 'spec'>, signal: AbortSignal): Promise<void> {
     const places = await Promise.all(placesOf(release).map((place) => this.#served(place)));
     const wanted = new Map(places.map((place) => [JSON.stringify(place), place]));
     for (const id of this.#readers.usedBy(key)) if (!wanted.has(id)) this.#leave(key, id);
@@ -170,7 +170,7 @@ function watchFailed(error: unknown): Halt {
 }
 
 /** The objects that a Release reads its source, the credentials for it, and its variables from. */
-function placesOf({ metadata, spec }: Release): WatchedSource[] {
+function placesOf({ metadata, spec }: Pick<Release, 'metadata' | 'spec'>): WatchedSource[] {
   const { namespace = '' } = metadata;
   const references = [...(spec.content?.variablesFrom ?? []), ...(spec.content?.helm?.valuesFrom ?? [])];
   const live = references.filter(({ kind, pinned }) => kind === 'Secret' || pinned === undefined);

@@ -7,7 +7,7 @@ import { type Latest, nameOf, type SetSituation } from './situation.ts';
 
 /** A change that has begun without pins ends without them. Otherwise they would count as a commit. */
 export function withoutLatePins({ latest, record }: SetSituation): Latest {
-  const wanted = new Map(record?.changes.flatMap((one) => one.wanted));
+  const wanted = new Map(record?.changes.flatMap((one) => (one.lacksConfigMap === true ? [] : one.wanted)));
   const begun = [...(latest.unpinned ?? [])].filter(([name, one]) => wanted.get(name) === digestOf(one));
   return begun.length === 0 ? latest : { ...latest, releases: new Map([...latest.releases, ...begun]) };
 }

@@ -13,7 +13,7 @@ import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import type { Invocation } from '../cli/command.ts';
 import { answersYes } from '../cli/io.ts';
 
-/** Expedites the revision that the set shows, and asks about each other one. @throws CliProblem */
+/** Expedites the revision that the set shows, and asks about another one. @throws CliProblem */
 export async function expediteShown(
   session: Session,
   { name = '', flags, io }: Invocation,
@@ -24,17 +24,21 @@ export async function expediteShown(
   if (releaseSet === undefined) return await actOnFleet(session, name, request, flags.timeoutMs);
   const at = { namespace: session.namespace, name: releaseSet };
   const set = await findLive<ReleaseSet>(session.client, RESOURCES.ReleaseSet, at).catch(unless(isForbidden));
-  // Without the right to read the set, the user has seen only what its Fleet shows.
-  const shown = set?.status?.generated ?? status?.version;
-  let next = { ...request, ...(shown !== undefined && { shown }) };
-  for (;;)
-    try {
-      return await actOnFleet(session, name, next, flags.timeoutMs);
-    } catch (error) {
-      if (!(error instanceof ActionRefused) || error.offered === undefined) throw error;
-      const lines = [error.message, ...error.why.slice(0, -1)].map((line) => printable(line));
-      io.stderr.write(`${lines.join('\n')}\nExpedite that revision? [y/N] `);
-      if (!(await answersYes(io))) throw new CliProblem('nothing was changed', { hints: error.hints });
-      next = { ...request, version: error.offered };
-    }
+  // The set may have fetched the commit of a colleague a moment ago, so what skips staging is always listed first.
+  const shown =
+    request.skipCanary === true ? status?.currentVersion : (set?.status?.generated ?? status?.version);
+  try {
+    return await actOnFleet(
+      session,
+      name,
+      { ...request, ...(shown !== undefined && { shown }) },
+      flags.timeoutMs,
+    );
+  } catch (error) {
+    if (!(error instanceof ActionRefused) || error.offered === undefined) throw error;
+    const lines = [error.message, ...error.why.slice(0, -1)].map((line) => printable(line));
+    io.stderr.write(`${lines.join('\n')}\nExpedite that revision? [y/N] `);
+    if (!(await answersYes(io))) throw new CliProblem('nothing was changed', { hints: error.hints });
+    return await actOnFleet(session, name, { ...request, version: error.offered }, flags.timeoutMs);
+  }
 }

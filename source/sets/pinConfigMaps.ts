@@ -28,6 +28,7 @@ export async function withPinnedConfigMaps(
   };
   const data = new Map(await pMap(names, dataOf, { concurrency: AT_ONCE }));
   const [releases, unpinned] = [new Map(latest.releases), new Map<string, Release>()];
+  const missing = new Map<string, string>();
   let bytes = 0;
   for (const [name, release] of readers) {
     const pinned = {
@@ -35,6 +36,7 @@ export async function withPinnedConfigMaps(
       spec: { ...release.spec, content: pinnedIn(release.spec.content ?? {}, data) },
     };
     const pins = canonicalJson(referencesIn(pinned).map((one) => one.pinned ?? null));
+    for (const one of openIn(pinned)) missing.set(name, one.name);
     if (openIn(pinned).length === openIn(release).length) continue;
     if ((bytes += pins.length) > MAX_BYTES)
       throw new ExpansionError(
@@ -47,7 +49,7 @@ export async function withPinnedConfigMaps(
     );
     unpinned.set(name, release);
   }
-  return { ...latest, releases, unpinned };
+  return { ...latest, releases, unpinned, configMaps: { read: [...names].sort(), missing } };
 }
 
 function referencesIn({ spec: { content } }: Release): VariablesReference[] {
@@ -62,7 +64,7 @@ function openIn(release: Release): VariablesReference[] {
   return referencesIn(release).filter(isOpen);
 }
 
-/** What is required and missing stays open: the Release says so, and goes on as soon as it exists. */
+/** What is required and missing stays open. A new Release says so, and a change waits until it exists. */
 function pinnedIn(content: Content, data: Data): Content {
   const pin = <T extends VariablesReference>(reference: T, pinned: DataObject['data']): T =>
     isOpen(reference) && (pinned !== undefined || reference.optional === true)

@@ -1,29 +1,40 @@
 // Tells a set whether a Release that is not ready is crashing or only starting (docs/reference/set-rollouts.md, "The rules").
-import { describe } from '../../../api/object.ts';
+import { describe, type ObjectKey } from '../../../api/object.ts';
 import { podsOf } from '../../../apply/live/pods.ts';
-import type { PlannedObject } from '../../../engine/plan/plan.ts';
+import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { cannotStart } from '../../../engine/pods/crashes.ts';
 import { revisionOf } from '../../../engine/pods/workload.ts';
 import { isForbidden, isNotFound, unless } from '../../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import type { Findings } from '../outcome/found.ts';
 import { healthReader } from './health.ts';
-import { workloadsOf } from './probation.ts';
+import type { HookStatus } from '../../../api/release.ts';
+import { hookKey } from '../../../engine/hooks/chartHook.ts';
+import { hasPods } from '../../../kube/find.ts';
 
 /** No watch reports on pods, so they are read at a pace that slows down from the first to the second (ms). */
 const [FIRST_MS, SLOWEST_MS] = [5_000, 30_000];
 const MAX_WORKLOADS = 5;
 
-export async function findCrashing(run: ReleaseRun, current: CurrentRender): Promise<Findings<'crashing'>> {
+export async function findCrashing(
+  run: ReleaseRun,
+  current: CurrentRender,
+  hooks: readonly HookStatus[],
+): Promise<Findings<'crashing'>> {
   const { services, stored } = run;
   if (services.fleets.membershipOf(run.release)?.isOfSet !== true) return {};
   const healthOf = healthReader(run, current);
-  const unhealthy = workloadsOf(current.plan).flatMap((workload) => {
-    const health = healthOf(workload.key);
-    return health === undefined || health.state === 'Healthy'
-      ? []
-      : { workload, since: health.unhealthySince ?? health.since };
-  });
+  const unhealthy = [
+    ...hooks.flatMap((hook) =>
+      hook.state === 'Running' ? { key: hookKey(hook), since: Date.parse(hook.startedAt ?? '') || 0 } : [],
+    ),
+    ...objectsOfPlan(current.plan).flatMap(({ key }) => {
+      const health = hasPods(key) ? healthOf(key) : undefined;
+      return health === undefined || health.state === 'Healthy'
+        ? []
+        : { key, since: health.unhealthySince ?? health.since };
+    }),
+  ];
   if (unhealthy.length === 0) return {};
   const now = services.now().getTime();
   const { rollout } = stored.release.status ?? {};
@@ -32,13 +43,13 @@ export async function findCrashing(run: ReleaseRun, current: CurrentRender): Pro
   const since = Math.max(appliedAt, Math.min(...unhealthy.map((one) => one.since)));
   if (now < since + FIRST_MS) return { requeueAt: since + FIRST_MS };
   const requeueAt = now + Math.min(Math.max((now - since) / 4, FIRST_MS), SLOWEST_MS);
-  for (const { workload } of unhealthy.slice(0, MAX_WORKLOADS))
-    if (await hasCrashingPods(run, workload)) return { crashing: describe(workload.key), requeueAt };
+  for (const { key } of unhealthy.slice(0, MAX_WORKLOADS))
+    if (await hasCrashingPods(run, key)) return { crashing: describe(key), requeueAt };
   return { requeueAt };
 }
 
 /** Without the right to list pods, the Release counts as starting until a deadline passes. */
-async function hasCrashingPods({ services }: ReleaseRun, { key }: PlannedObject): Promise<boolean> {
+async function hasCrashingPods({ services }: ReleaseRun, key: ObjectKey): Promise<boolean> {
   const found = await podsOf(services.target.client, key).catch(
     unless((error) => isForbidden(error) || isNotFound(error)),
   );

@@ -8,6 +8,7 @@ import { memoryIo } from '../../../unit/plugin/cli/io.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
 import { SET, useSet } from './fixture.ts';
+import { hookYaml } from '../hookObjects.ts';
 
 const releases = useReleases();
 const set = useSet(releases);
@@ -79,7 +80,25 @@ test(
   },
 );
 
-test('In a terminal, expedite asks before it hurries what the set has not shown', async () => {
+test('An edit of a ConfigMap starts a rollout without waiting for the interval', async () => {
+  await running(configMapYaml('web-${env}', { mode: '${mode}' }), { interval: '1h' });
+  await edit('two');
+  await expect.poll(() => releases.dataOf('web-prod'), { timeout: 30_000 }).toEqual({ mode: 'two' });
+});
+
+test('A hook that cannot pull its image does not keep its fix out of staging', LONG_ONLY, async () => {
+  const hook = hookYaml('migrate-${env}', 'preSync', { fail: 'image-pull' }).replace(
+    'test-fail',
+    'test-${mode}',
+  );
+  await running(`${configMapYaml('web-${env}', { mode: '${mode}' })}---\n${hook}`);
+  await edit('fail');
+  await releases.until(({ status }) => status?.crashing?.includes('Job') === true, 'staging');
+  await edit('two');
+  await set.until('RolloutStopped', 'web is stopped: staging has failed');
+});
+
+test('In a terminal, expedite asks before it skips staging', async () => {
   await running(configMapYaml('web-${env}', { mode: '${mode}' }), { interval: '1h' });
   await set.edit({ fleet: { canary: { soak: '1h' }, pace: { waveDeadline: '2h' } } });
   await set.until('ReleasesReady');

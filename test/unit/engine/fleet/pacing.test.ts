@@ -180,7 +180,7 @@ test('`requires` starts its time again when the other Fleet has been down', () =
 
 test.for<[string, (staging: World) => void, string]>([
   ['recovers', (staging) => (staging.behaviour = () => ({})), 'Completed'],
-  ['moves on to a newer version', (staging) => staging.edit({ version: '1.2.0' }), 'Completed'],
+  ['moves on to a newer version', (staging) => staging.edit({ version: '1.2.0' }), 'Paused'],
   ['goes back', (staging) => staging.edit({ version: '1.0.0' }), 'Paused'],
 ])('No wave begins while the required Fleet is down with the version, which then %s', ([, next, state]) => {
   const { staging, world, run } = promoted();

@@ -95,7 +95,10 @@ describe.each([{}, { syncPolicy: { mode: 'Manual' } }])('A set whose Releases ha
     const edit = async (mode: string | undefined, more: object = {}) => {
       synced.length = 0;
       const spec = { ...policy, ...more, content: { variablesFrom: [SHARED] } };
-      world.latest = await expanded(spec, mode === undefined ? undefined : { shared: { mode } });
+      world.latest = await expanded(
+        spec,
+        mode === undefined ? undefined : mode === 'missing' ? {} : { shared: { mode } },
+      );
       world.settle();
       world.run(5 * MINUTE);
       return [
@@ -114,6 +117,17 @@ describe.each([{}, { syncPolicy: { mode: 'Manual' } }])('A set whose Releases ha
       'bad 2 Failed',
       '2 2 Proven',
     ]);
+  });
+
+  test('rolls out nothing while the ConfigMap is missing, and pins it when it is back', async () => {
+    const { edit } = await running('1');
+    const more = { interval: '5m' };
+    expect([
+      await edit('missing'),
+      await edit('1'),
+      await edit('missing', more),
+      await edit('bad', more),
+    ]).toEqual(['1 1 Waiting', '1 1 Proven', '1 1 Waiting', 'bad 1 Failed']);
   });
 
   test('pins for the first time without a sync, and can go back to that', async () => {

@@ -53,13 +53,15 @@ describe('A change of production', () => {
     }
   });
 
-  test('goes on once it has begun, but the next one does not follow it past a failed staging', async () => {
+  test('begins no further wave while staging is down with what it has proven', async () => {
     const set = await running({ fleet: { ...FLEET, waves: ONE_BY_ONE } });
     await set.push(images('2', PRODUCTION), MINUTE);
     const behind = set.has('web') === '1 2 1' ? 'us' : 'eu';
     set.restart('web.staging', { isSick: true });
     set.world.run(MINUTE);
-    expect(set.row('web')?.state).toBe('RollingOut');
+    const before = set.has('web');
+    set.world.run(HOUR);
+    expect([set.row('web')?.state, set.has('web')]).toEqual(['Waiting', before]);
     await set.push(images('3', [behind]), HOUR);
     expect(set.has('web')).not.toContain('3');
   });
