@@ -1,11 +1,11 @@
 import { unescaped } from './escapes.ts';
 import { formsOf, FRAGMENT, fragmentsOf, looksGenerated, runsIn, SHORTEST } from './secretForms.ts';
 import { withoutUrlSecrets } from './urlSecrets.ts';
+import { containedIn, TextIndex } from './textIndex.ts';
 
 const SHOWN_AS = '(a value from a Secret)';
-/** Looking for more in each message would take too long. */
-const MAX = { forms: 20_000, fragments: 50_000 };
-const ALL_HIDDEN = '(not shown: the Secrets of the Release have too many lines to look for their values)';
+/** Fragments take much memory. A value beyond these is still found in each of its forms. */
+const MAX_FRAGMENTS = 50_000;
 /** A text of this length may have been cut without a mark. */
 const MAY_BE_CUT = 100;
 
@@ -24,6 +24,9 @@ export class Redaction {
   #waiting: string[] = [];
   readonly #forms = new Set<string>();
   readonly #fragments = new Set<string>();
+  #forward = new TextIndex([]);
+  /** Of the reversed forms. Only a text that is cut at its start needs it. */
+  #backward: TextIndex | undefined;
 
   constructor(values: Iterable<string> = []) {
     this.hide(values);
@@ -52,8 +55,7 @@ export class Redaction {
 
   #without(message: string, isHidden: (span: Span) => boolean): string {
     if (message === '') return message;
-    const spans = this.#spansIn(message)?.filter(isHidden);
-    if (spans === undefined) return ALL_HIDDEN;
+    const spans = this.#spansIn(message).filter(isHidden);
     let [redacted, done] = ['', 0];
     for (const [start, end] of spans.sort((a, b) => a[0] - b[0])) {
       // A text can pass here twice, and a value can be a word of the replacement.
@@ -65,15 +67,12 @@ export class Redaction {
     return withoutUrlSecrets(redacted + message.slice(done));
   }
 
-  /** Whether a text has one of the values, or may have one. */
   isIn(text: string): boolean {
-    return this.#spansIn(text)?.length !== 0;
+    return this.#spansIn(text).length > 0;
   }
 
-  /** @returns undefined if there are too many values */
-  #spansIn(text: string): Span[] | undefined {
-    this.#index();
-    if (this.#forms.size > MAX.forms) return undefined;
+  #spansIn(text: string): Span[] {
+    if (this.#waiting.length > 0) this.#index();
     return this.#forms.size === 0 ? [] : this.#spansBelow(text, LAYERS_OF_ESCAPES);
   }
 
@@ -87,11 +86,11 @@ export class Redaction {
   }
 
   #plainSpansIn(text: string): Span[] {
-    const spans: Span[] = [];
-    const hasCut = text.includes('…');
-    for (const form of this.#forms) {
-      addFromStart(spans, form, text);
-      if (hasCut) addToEnd(spans, form, text);
+    const spans = spansUpToCuts(this.#forward, text, /…|\.\.\./);
+    if (text.includes('…')) {
+      this.#backward ??= new TextIndex(this.#forms.values().map(reversed));
+      for (const [start, end] of spansUpToCuts(this.#backward, `${reversed(text)}\0`, /…/))
+        spans.push([text.length - end, text.length - start]);
     }
     for (const { 0: run, index } of this.#fragments.size === 0 ? [] : runsIn(text))
       if (fragmentsOf(run).some((fragment) => this.#fragments.has(fragment.toLowerCase())))
@@ -102,39 +101,30 @@ export class Redaction {
   #index(): void {
     // Short values first: long ones are files, and may use up the room for fragments.
     for (const value of this.#waiting.sort((a, b) => a.length - b.length)) {
-      if (this.#forms.size > MAX.forms) break;
       for (const form of formsOf(value)) this.#forms.add(form);
-      const room = MAX.fragments - this.#fragments.size;
+      const room = MAX_FRAGMENTS - this.#fragments.size;
       for (const fragment of generatedFragments(value.slice(0, Math.max(room, 0))))
         this.#fragments.add(fragment);
     }
     this.#waiting = [];
+    this.#forward = new TextIndex(this.#forms);
+    this.#backward = undefined;
   }
 }
 
-/** Adds where the text has the whole form, or its beginning up to a cut. */
-function addFromStart(spans: Span[], form: string, text: string): void {
-  const head = form.slice(0, FRAGMENT);
-  for (let start = text.indexOf(head); start !== -1;) {
-    let end = start + head.length;
-    while (end < text.length && text[end] === form[end - start]) end++;
-    const isCut =
-      /^(?:…|\.\.\.)/.test(text.slice(end, end + 3)) || (end === text.length && end >= MAY_BE_CUT);
-    const isFound = end - start === form.length || isCut;
-    if (isFound) spans.push([start, end]);
-    start = text.indexOf(head, isFound ? end : start + 1);
-  }
+/** Where the text has a whole form, or the beginning of one up to a cut. */
+function spansUpToCuts(forms: TextIndex, text: string, mark: RegExp): Span[] {
+  return forms.matchesIn(text, FRAGMENT).flatMap(({ start, end, whole }): Span[] => {
+    if (whole !== undefined || (end === text.length && end >= MAY_BE_CUT)) return [[start, end]];
+    // The form itself may go on with the first dots of the mark.
+    const from = Math.max(start + FRAGMENT, end - 3);
+    const cut = text.slice(from, end + 3).search(mark);
+    return cut >= 0 && from + cut <= end ? [[start, from + cut]] : [];
+  });
 }
 
-/** Adds where the text has the end of the form after a cut. */
-function addToEnd(spans: Span[], form: string, text: string): void {
-  const tail = form.slice(-FRAGMENT);
-  for (let at = text.indexOf(tail); at !== -1; at = text.indexOf(tail, at + tail.length)) {
-    const end = at + tail.length;
-    let start = at;
-    while (start > 0 && text[start - 1] === form[form.length - (end - start) - 1]) start--;
-    if (text[start - 1] === '…') spans.push([start, end]);
-  }
+function reversed(text: string): string {
+  return text.split('').reverse().join('');
 }
 
 /** In lower case, since templates change the case. */
@@ -148,16 +138,29 @@ function generatedFragments(value: string): string[] {
 /** Those values of which a JSON text contains something. Only they are stored with it. */
 export function valuesIn(json: string, values: readonly string[]): string[] {
   if (values.length === 0) return [];
-  const lower = json.toLowerCase();
-  const isIn = (value: string): boolean => {
-    if (value.length < SHORTEST) return value !== '' && json.includes(JSON.stringify(value));
-    const hasForm = formsOf(value).some((form) => json.includes(JSON.stringify(form).slice(1, -1)));
-    return (
-      hasForm || generatedFragments(value.slice(0, SEARCHED)).some((fragment) => lower.includes(fragment))
-    );
-  };
-  return [...new Set(values)].filter(isIn);
+  const searched = [...new Set(values)].map((value) => ({
+    value,
+    forms:
+      value.length < SHORTEST
+        ? [JSON.stringify(value)]
+        : formsOf(value).map((form) => JSON.stringify(form).slice(1, -1)),
+    fragments: generatedFragments(value.slice(0, SEARCHED)),
+  }));
+  const forms = containedIn(
+    json,
+    searched.flatMap((one) => one.forms),
+  );
+  const fragments = containedIn(
+    json.toLowerCase(),
+    searched.flatMap((one) => one.fragments),
+  );
+  return searched.flatMap((one) =>
+    one.value !== '' &&
+    (one.forms.some((form) => forms.has(form)) || one.fragments.some((part) => fragments.has(part)))
+      ? one.value
+      : [],
+  );
 }
 
-/** Each fragment is a search through the whole text, so only those of the beginning are used. */
+/** Only the fragments of the beginning are used, since a file has very many. */
 const SEARCHED = 64;

@@ -3,6 +3,7 @@ import type { StoredRender } from '../../api/storedRender.ts';
 import { isMap } from '../objects/value.ts';
 import { FRAGMENT, piecesOf } from './secretForms.ts';
 import { isSecretObject } from './secretObject.ts';
+import { containedIn } from './textIndex.ts';
 
 /** Limit for the values of its own Secrets, in characters. Passwords come first: long values are files. */
 const MAX_OWN = 32 * 1024;
@@ -19,10 +20,11 @@ export function secretValuesOf({ text, hidden }: StoredRender): string[] {
   const own = [...new Set(objects.filter(isSecretObject).flatMap(plainValues).flatMap(partsOf))]
     .filter((value) => value.length >= FRAGMENT)
     .sort((a, b) => a.length - b.length)
-    .filter((value) => (room -= value.length) >= 0)
-    // The name of a database or a host is often in a Secret, and also where everybody can read it.
-    .filter((value) => !others.includes(JSON.stringify(value).slice(1, -1)));
-  return [...hidden, ...own];
+    .filter((value) => (room -= value.length) >= 0);
+  const inJson = (value: string): string => JSON.stringify(value).slice(1, -1);
+  // The name of a database or a host is often in a Secret, and also where everybody can read it.
+  const known = containedIn(others, own.map(inJson));
+  return [...hidden, ...own.filter((value) => !known.has(inJson(value)))];
 }
 
 /** A file has words that are everywhere, so each of its pieces is judged on its own. */

@@ -21,11 +21,10 @@ test.each([
   expect(redaction.apply(message)).toBe(redacted);
 });
 
-test('No message is shown if there are too many secret values to look for in each', () => {
-  const redaction = new Redaction();
-  redaction.hide([Array.from({ length: 100_000 }, (_, line) => `line ${line}`).join('\n')]);
-  expect(redaction.apply('a message without any of them')).toContain('not shown');
-  expect(redaction.apply('')).toBe('');
+test('However many values there are, only they are hidden', () => {
+  const redaction = new Redaction([Array.from({ length: 30_000 }, (_, line) => `line ${line}`).join('\n')]);
+  expect(redaction.apply('a message with line 29999.')).toBe('a message with (a value from a Secret).');
+  expect(redaction.isIn('a message without any of them')).toBe(false);
 });
 
 const PHRASE = 'correct horse\\battery staple\n  and more';
