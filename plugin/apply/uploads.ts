@@ -1,8 +1,7 @@
 import { createHmac, hash, randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import pMap from 'p-map';
-import { Header } from 'tar/header';
-import { Pax } from 'tar/pax';
+import { Header, Pax } from 'tar/core/raw';
 import { MANAGED_BY, MANAGED_BY_LABEL, SOURCE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelValue, ownedBy, shortened } from '../../api/ownership.ts';
@@ -123,7 +122,7 @@ function secretOf(
   };
 }
 
-function entryOf({ path, content }: SourceFile): Buffer[] {
+function entryOf({ path, content }: SourceFile): Uint8Array[] {
   const bytes = Buffer.from(content);
   const header = new Header({ path, type: 'File', size: bytes.length, mode: 0o644, mtime: new Date(0) });
   const block = Buffer.alloc(BLOCK);

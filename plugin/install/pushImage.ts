@@ -1,7 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
-import { Parser } from 'tar/parse';
+import { entries } from 'tar/core/raw';
 import {
   type Descriptor,
   INDEX_TYPE,
@@ -88,17 +87,13 @@ function mayLackLogin({ status, cause }: RegistryError): boolean {
 /** Reads the files of an archive. The largest has about 80 MiB. */
 async function readArchive(file: string): Promise<Map<string, Buffer>> {
   const files = new Map<string, Buffer>();
-  const parser = new Parser({
-    onReadEntry: (entry) => {
-      const chunks: Buffer[] = [];
-      entry.on('data', (chunk) => chunks.push(chunk));
-      entry.on('end', () => files.set(entry.path, Buffer.concat(chunks)));
-    },
-  });
   try {
-    await pipeline(createReadStream(file), parser as unknown as NodeJS.WritableStream);
+    for await (const entry of entries(createReadStream(file), { strict: true }))
+      files.set(entry.path, Buffer.from(await entry.arrayBuffer()));
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    const { code, tarCode } = error as { code?: string; tarCode?: string };
+    if (tarCode !== undefined) incomplete();
+    if (code !== 'ENOENT') throw error;
     throw new CliProblem(`the archive with the image does not exist: ${file}`, {
       hints: ['to build it: make image', 'to use another file: -f FILE'],
       cause: error,

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import type { ReadEntry } from 'tar/read-entry';
+import type { EntryData } from 'tar/core/raw';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive, SourceFile } from '../../engine/source/files.ts';
 import { type Gap, mayBeFolder } from '../../engine/source/gaps.ts';
@@ -77,10 +77,8 @@ export async function unpack(
   const contents = new Map<string, Uint8Array>();
   const listing = emptyListing(archive);
   const all = isWanted === undefined ? room : passingRoom();
-  let problem: SourceError | undefined;
-  const { Parser } = await import('tar/parse');
-  const parser = new Parser({ strict: true, gzip: false });
-  parser.on('entry', (entry: ReadEntry) => {
+  /** @returns the memory for the content of the entry, if that is read */
+  const list = (entry: EntryData): Uint8Array | undefined => {
     const parts = entry.path.split('/').filter((part) => part !== '' && part !== '.');
     const path = folder + parts.join('/');
     // The links of a submodule may lead into the repository around it.
@@ -92,51 +90,63 @@ export async function unpack(
     }
     const found =
       (isRead || isOutside(entry.path) ? ofEntry : undefined) ?? limitProblem(room) ?? limitProblem(all);
-    if (found !== undefined) problem ??= errorOf(found);
+    if (found !== undefined) throw errorOf(found);
     const isLink = entry.type === 'SymbolicLink';
     if (ofEntry !== undefined)
       listing.refused.push({ path, mayBeFolder: isLink && mayBeFolder(path), error: () => errorOf(ofEntry) });
     else if (isLink) listing.links.set(path, entry.linkpath ?? '');
     else if (entry.type === 'Directory') listing.folders.add(path.replace(/\/$/, ''));
     else listing.paths.add(path);
-    if (problem === undefined && isRead && listing.paths.has(path))
-      collect(entry, (content) => contents.set(path, content));
-    else entry.resume();
-  });
+    if (!isRead || !listing.paths.has(path)) return undefined;
+    const content = new Uint8Array(entry.size);
+    contents.set(path, content);
+    return content;
+  };
+  const { Parser } = await import('tar/core/raw');
+  const parser = new Parser({ strict: true });
+  let unfilled: Uint8Array | undefined;
   let [isOver, isWhole] = [false, false];
-  parser.on('eof', () => (isOver = true));
-  const ended = Promise.withResolvers<undefined>();
-  parser.on('end', () => ended.resolve(undefined));
-  parser.on('error', (error: Error) => {
-    problem ??= errorOf(unreadable(error), error);
-    ended.resolve(undefined);
-  });
+  const readEvents = (): void => {
+    for (let event = parser.next(); event !== undefined; event = parser.next()) {
+      if (event.type === 'end') isOver = true;
+      else if (event.type === 'entry') unfilled = event.entry.ignore ? undefined : list(event.entry);
+      else if (event.type === 'body') {
+        unfilled?.set(event.data);
+        unfilled = unfilled?.subarray(event.data.length);
+      }
+    }
+  };
   const parse = async (tar: AsyncIterable<Buffer>): Promise<void> => {
     const maxSize = all.bytes + all.files * ENTRY_OVERHEAD;
     let size = 0;
     for await (const chunk of tar) {
       size += chunk.length;
-      if (size > maxSize) problem ??= errorOf(TOO_LARGE);
-      if (problem !== undefined) throw problem;
-      // The parser would collect what follows the end of the archive.
-      if (!isOver) parser.write(chunk);
+      if (size > maxSize) throw errorOf(TOO_LARGE);
+      parser.push(chunk);
+      readEvents();
     }
-    isWhole = true;
     // The parser passes over a part of a header.
-    if (!isOver && size % BLOCK_BYTES !== 0) problem ??= errorOf(unreadable('it is cut off'));
+    if (!isOver && size % BLOCK_BYTES !== 0) throw errorOf(unreadable('it is cut off'));
+    parser.end();
+    readEvents();
+    isWhole = true;
   };
-  // The decompression of the parser takes quadratic time.
+  let problem: unknown;
   await pipeline(
     Readable.from(chunks),
     isPlain ? new PassThrough() : createGunzip({ chunkSize: CHUNK_BYTES }),
-    parse,
+    (tar: AsyncIterable<Buffer>) =>
+      parse(tar).catch((error: unknown) => {
+        // The pipeline may report only that its streams were ended.
+        problem = error;
+        throw error;
+      }),
   ).catch((error: unknown) => {
     // Zeros after the compressed data, which bsdtar writes to a pipe, end the stream before its input.
-    if (!isWhole) throw problem ?? errorOf(unreadable(error), error);
+    if (isWhole) return;
+    const cause = problem ?? error;
+    throw cause instanceof SourceError ? cause : errorOf(unreadable(cause), cause);
   });
-  parser.end();
-  await ended.promise;
-  if (problem !== undefined) throw problem;
   return { ...listing, files: Array.from(contents, ([path, content]) => ({ path, content })) };
 }
 
@@ -148,13 +158,6 @@ function targetOf(path: string, link: string): string {
 function unreadable(error: unknown): string {
   const reason = error instanceof Error ? error.message : String(error);
   return `it is not a readable tar.gz archive: ${reason}: create it again with tar -czf`;
-}
-
-function collect(entry: ReadEntry, take: (content: Uint8Array) => void): void {
-  const chunks: Buffer[] = [];
-  entry.on('data', (chunk: Buffer) => chunks.push(chunk));
-  // Copies the content, because the chunks refer to the memory of the whole archive.
-  entry.on('end', () => take(new Uint8Array(Buffer.concat(chunks))));
 }
 
 export const TOO_LARGE = `it unpacks to more than ${MAX_BYTES >> 20} MiB: remove files that the Release does not need`;
@@ -176,7 +179,7 @@ const PLAIN_TYPES: ReadonlySet<string> = new Set([
 ]);
 
 /** @param around the folders above the archive that its links may lead to */
-function entryProblem(entry: ReadEntry, around: string): string | undefined {
+function entryProblem(entry: EntryData, around: string): string | undefined {
   const path = entry.path;
   if (!PLAIN_TYPES.has(entry.type))
     return `"${path}" is a ${entry.type}, but only files and folders are allowed${entry.type === 'Link' ? ': use tar --hard-dereference' : ''}`;

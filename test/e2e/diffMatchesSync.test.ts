@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import pMap from 'p-map';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { API_VERSION } from '../../api/group.ts';
@@ -195,7 +195,7 @@ function changesIn(events: readonly AuditEvent[], { world, before, after, from, 
 }
 
 async function holdAgainstAuditLog(what: string, target: Pick<Cluster, 'api' | 'audit'>): Promise<void> {
-  const drawn = fc.sample(scenario, { numRuns: RUNS, seed: SEED });
+  const drawn = await fc.sample(scenario, { numRuns: RUNS, seed: SEED });
   const steps = await pMap(drawn, (one, index) => stepsOf(one, `${what} ${index}`, target), {
     concurrency: AT_ONCE,
   });

@@ -1,5 +1,5 @@
 // Random sequences of what happens to two Releases in an incident.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import pMap from 'p-map';
 import { expect, test } from 'vitest';
 import { createNamespace } from '../controlplane/fixture.ts';
@@ -157,7 +157,7 @@ class Incident {
 }
 
 test(`No claim of a render is ever replaced, and both Releases end ready (CONVOY_TEST_SEED=${SEED})`, async () => {
-  const drawn = fc.sample(sequence, { numRuns: repeats({ short: 3, long: 15 }), seed: SEED });
+  const drawn = await fc.sample(sequence, { numRuns: repeats({ short: 3, long: 15 }), seed: SEED });
   await pMap(
     drawn,
     async (steps) => {

@@ -6,7 +6,7 @@ import { repeats, SEED } from '../support/size.ts';
 const PLANS = [
   { fault: 'freeze', after: 90, isLetGoEarly: false } as const,
   { fault: 'kill', after: 70, isLetGoEarly: false } as const,
-  ...drawFaults(repeats({ short: 0, long: 2 }), SEED),
+  ...(await drawFaults(repeats({ short: 0, long: 2 }), SEED)),
 ];
 
 const cluster = useAuditedCluster();

@@ -30,7 +30,7 @@ test('Many gated Releases whose pods fail and are fixed become healthy, each wav
   const namespaces = await Promise.all(
     Array.from({ length: NAMESPACES }, () => createNamespace(api, 'many')),
   );
-  const releases = troubledReleases(SEED, { namespaces, ...SHAPE });
+  const releases = await troubledReleases(SEED, { namespaces, ...SHAPE });
   const fixer = new PodFixer(api, releases);
   const stop = new AbortController();
   const fixing = fixer.run(stop.signal);

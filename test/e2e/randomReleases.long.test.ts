@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import pMap from 'p-map';
 import { expect, test } from 'vitest';
 import type { ApiObject } from '../controlplane/apiAccess.ts';
@@ -141,7 +141,7 @@ class RandomRelease {
 
 test(`${RUNS} random Releases reach the state that the model predicts after each step, in the order that it allows (CONVOY_TEST_SEED=${SEED})`, async () => {
   const { api } = cluster;
-  const drawn = fc.sample(scenario, { numRuns: RUNS, seed: SEED });
+  const drawn = await fc.sample(scenario, { numRuns: RUNS, seed: SEED });
   const runs = await pMap(
     drawn,
     async (one, index) => {

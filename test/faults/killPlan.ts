@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const PHASES = ['apply', 'change', 'delete'] as const;
 export type PhaseName = (typeof PHASES)[number];
@@ -32,8 +32,8 @@ const killPlan: fc.Arbitrary<KillPlan> = fc.record({ apply: kills, change: kills
 export const UNDISTURBED: KillPlan = { apply: [], change: [], delete: [] };
 
 /** Generates plans until they contain `count` kills in total. The same seed generates the same plans. */
-export function drawPlans(count: number, seed: number): KillPlan[] {
-  const drawn = fc.sample(killPlan, { numRuns: count, seed });
+export async function drawPlans(count: number, seed: number): Promise<KillPlan[]> {
+  const drawn = await fc.sample(killPlan, { numRuns: count, seed });
   const plans: KillPlan[] = [];
   for (let left = count; left > 0; left -= killsOf(plans.at(-1) ?? UNDISTURBED)) {
     const next = drawn[plans.length];

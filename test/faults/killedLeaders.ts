@@ -13,7 +13,7 @@ const BAR_SECONDS = 15;
  */
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
 say(`FAULT_SEED=${SEED}`);
-const plans = drawFaults(KILLS, SEED);
+const plans = await drawFaults(KILLS, SEED);
 const { takeovers, terms, usurped, interrupted, repeated } = await onCluster(
   { kwok: false, say },
   (cluster) => leaderKills(cluster, plans, say),

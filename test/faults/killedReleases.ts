@@ -36,7 +36,7 @@ export async function killedReleases(
       `undisturbed: ${PHASES.map((phase) => `${phase} ${undisturbed[phase].ms.toFixed(0)} ms`).join(', ')}`,
     );
     const problems = problemsOf('undisturbed', undisturbed, undisturbed);
-    const plans = drawPlans(kills, seed);
+    const plans = await drawPlans(kills, seed);
     let killed = 0;
     for (const [index, plan] of plans.entries()) {
       const life = await killedRelease(cluster, controller, plan, undisturbed);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Cluster } from '../controlplane/cluster.ts';
 import { createNamespace } from '../controlplane/fixture.ts';
 import { isByConvoy } from '../support/auditOrder.ts';
@@ -39,13 +39,13 @@ export interface LeaderKills extends Terms {
 }
 
 /** @param seed determines the faults and their times */
-export function drawFaults(count: number, seed: number): Plan[] {
+export async function drawFaults(count: number, seed: number): Promise<Plan[]> {
   const plan: fc.Arbitrary<Plan> = fc.record({
     fault: fc.constantFrom<LeaderFault>('kill', 'freeze'),
     after: fc.integer({ min: 1, max: 2 * OBJECTS }),
     isLetGoEarly: fc.boolean(),
   });
-  return fc.sample(plan, { numRuns: count, seed });
+  return await fc.sample(plan, { numRuns: count, seed });
 }
 
 /**

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { KubeClient } from '../../kube/client.ts';
 import { connect, loadConfig } from '../../kube/config/config.ts';
 import type { AuditEvent } from '../controlplane/audit.ts';
@@ -93,10 +93,10 @@ export async function watchCuts(
     const namespace = await createNamespace(plane.api, 'cuts');
     const releases = await SpoiltReleases.create(new KubeClient(transport), namespace, seed);
     ends.unshift(() => releases.stop());
-    const first = fc.sample(plan(fc.constant<Kind>('cut')), { numRuns: kinds.length || 1, seed });
+    const first = await fc.sample(plan(fc.constant<Kind>('cut')), { numRuns: kinds.length || 1, seed });
     const plans = [
       ...kinds.map((kind, index) => ({ ...(first[index] as Plan), kind })),
-      ...fc.sample(drawn, { numRuns: cuts, seed }),
+      ...(await fc.sample(drawn, { numRuns: cuts, seed })),
     ].slice(0, cuts);
     const audit = await plane.audit.tail();
     const done: Cut[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DELETE_ORDER, PRUNE, PRUNE_DISABLED, SYNC_WAVE } from '../../api/annotations.ts';
 import { type ModelObject, needs, type ReleaseModel } from './releaseModel.ts';
 import { slotsOf, worldOf, type Slot, type World } from './world.ts';

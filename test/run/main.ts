@@ -71,7 +71,7 @@ const starter = {
     if (project.name === 'cluster') clusters?.start();
   },
 };
-const vitest = await createVitest('test', {
+const vitest = await createVitest({
   run: true,
   watch: false,
   reporters: ['default', recorder, starter],

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
+import { API } from 'typescript/sync';
 import { ROOT } from './pages.ts';
 
 /** Stands for what a message contains only when the program runs. */
@@ -20,14 +21,16 @@ export function textsBelow(...folders: readonly string[]): SourceText[] {
     cwd: ROOT,
     encoding: 'utf8',
   });
+  using compiler = new API();
   return files
     .trim()
     .split('\n')
-    .flatMap((path) => textsIn(path, readFileSync(join(ROOT, path), 'utf8')));
+    .flatMap((path) => textsIn(compiler, path, readFileSync(join(ROOT, path), 'utf8')));
 }
 
-function textsIn(path: string, source: string): SourceText[] {
-  const file = ts.createSourceFile(path, source, ts.ScriptTarget.Latest);
+function textsIn(compiler: API, path: string, source: string): SourceText[] {
+  using parsed = compiler.createSourceFile(join(ROOT, path), source);
+  const file = parsed.sourceFile;
   const texts: SourceText[] = [];
   const visit = (node: ts.Node): void => {
     const text = textOf(node);
@@ -35,7 +38,7 @@ function textsIn(path: string, source: string): SourceText[] {
       const { line } = file.getLineAndCharacterOfPosition(node.getStart(file));
       texts.push({ place: `${path}:${line + 1}`, text });
     }
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(file);
   return texts;
@@ -44,6 +47,6 @@ function textsIn(path: string, source: string): SourceText[] {
 function textOf(node: ts.Node): string | undefined {
   if (ts.isTemplateExpression(node))
     return node.head.text + node.templateSpans.map(({ literal }) => VALUE + literal.text).join('');
-  if (ts.isStringLiteralLike(node)) return node.text;
+  if (ts.isStringLiteralLikeNode(node)) return node.text;
   return ts.isJsxText(node) ? node.text.replaceAll(/\s+/g, ' ').trim() : undefined;
 }

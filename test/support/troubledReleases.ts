@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { SyncStrategy } from '../../api/annotations.ts';
 import { configMapIn, deploymentIn, type Fate, sourceOf } from './wavedObjects.ts';
 
@@ -39,12 +39,12 @@ const TROUBLE: fc.Arbitrary<WaveTrouble> = fc.record({
  * Releases with failures that depend only on the seed.
  * @param shape namespaces for the Releases, and the number of waves in each
  */
-export function troubledReleases(
+export async function troubledReleases(
   seed: number,
   { namespaces, releases, waves }: { namespaces: readonly string[]; releases: number; waves: number },
-): TroubledRelease[] {
+): Promise<TroubledRelease[]> {
   const troubles = fc.array(TROUBLE, { minLength: waves, maxLength: waves });
-  return fc.sample(troubles, { seed, numRuns: releases }).map((drawn, index) => ({
+  return (await fc.sample(troubles, { seed, numRuns: releases })).map((drawn, index) => ({
     namespace: namespaces[index % namespaces.length] ?? '',
     name: `release-${index}`,
     waves: drawn,

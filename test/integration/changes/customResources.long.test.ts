@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { ANY_SCHEMA, crdOf } from '../../support/crd.ts';
@@ -70,7 +70,7 @@ test.each(['apply', 'createAsHelm'] as const)(
   'A custom resource follows every change after %s',
   { timeout: RUNS * 2000 },
   async (create) => {
-    const histories = fc.asyncProperty(
+    const histories = fc.property(
       specs,
       fc.array(specs, { minLength: 1, maxLength: 3 }),
       async (first, changes) => {

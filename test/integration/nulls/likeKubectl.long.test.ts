@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import pMap from 'p-map';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
@@ -159,7 +159,7 @@ async function byConvoy({ object }: Case, isAccepted: boolean): Promise<unknown>
 test('With null, {} or [] at any path, Convoy accepts what kubectl accepts, with the same result, and never crashes', async () => {
   const all = allCases();
   const size = sized({ short: 400, long: all.length });
-  const [cases = []] = fc.sample(fc.subarray(all, { minLength: size, maxLength: size }), {
+  const [cases = []] = await fc.sample(fc.subarray(all, { minLength: size, maxLength: size }), {
     seed: SEED,
     numRuns: 1,
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatDuration, parseDuration, parsePositiveDuration } from '../../../api/duration.ts';
 
@@ -79,8 +79,8 @@ describe('formatDuration', () => {
     expect(() => formatDuration(milliseconds)).toThrow(RangeError);
   });
 
-  it('is the inverse of parseDuration', () => {
-    fc.assert(
+  it('is the inverse of parseDuration', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 100 * 365 * 24 * HOUR }), (milliseconds) => {
         expect(parseDuration(formatDuration(milliseconds))).toBe(milliseconds);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { labelValue } from '../../../api/ownership.ts';
 
@@ -11,9 +11,9 @@ it.each([
   expect(labelValue(name)).toBe(value);
 });
 
-it('A label value always has a valid length and is unique for each name', () => {
+it('A label value always has a valid length and is unique for each name', async () => {
   const name = fc.stringMatching(/^[a-z0-9]{1,253}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(name, name, (one, other) => {
       expect(labelValue(one).length).toBeLessThanOrEqual(63);
       expect(labelValue(one) === labelValue(other)).toBe(one === other);

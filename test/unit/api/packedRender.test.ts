@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { packRender, RenderUnreadable, unpackRender } from '../../../api/storedRender.ts';
 
@@ -8,7 +8,7 @@ const refOf = (text: string): string => `sha256:${createHash('sha256').update(te
 
 test('An unpacked render is identical to the packed one', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.string({ unit: 'grapheme' }), fc.array(fc.string()), async (value, hidden) => {
+    fc.property(fc.string({ unit: 'grapheme' }), fc.array(fc.string()), async (value, hidden) => {
       const render = { text: JSON.stringify([value]), hidden };
       expect(await unpackRender(packRender(refOf(render.text), render))).toEqual(render);
     }),
@@ -20,7 +20,7 @@ test('Unpacking a modified or truncated render fails', async () => {
   const { renderRef, packed } = packRender(refOf(text), { text, hidden: [] });
   const change = fc.record({ at: fc.nat(packed.length - 1), by: fc.integer({ min: 1, max: 255 }) });
   await fc.assert(
-    fc.asyncProperty(change, async ({ at, by }) => {
+    fc.property(change, async ({ at, by }) => {
       const changed = Uint8Array.from(packed, (byte, index) => (index === at ? (byte + by) % 256 : byte));
       for (const other of [changed, packed.subarray(0, at)]) {
         // Some bytes of the format do not affect the content.

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Release } from '../../../api/release.ts';
 import { shellWord } from '../../../api/text.ts';
@@ -13,8 +13,8 @@ const wordsOf = (line: string) =>
     .split('\0')
     .slice(0, -1);
 
-test('A shell reads each word as it was given', () => {
-  const words = ['', ...fc.sample(fc.string({ maxLength: 6 }), { numRuns: 500, seed: SEED })];
+test('A shell reads each word as it was given', async () => {
+  const words = ['', ...(await fc.sample(fc.string({ maxLength: 6 }), { numRuns: 500, seed: SEED }))];
   expect(wordsOf(words.map(shellWord).join(' '))).toEqual(words);
 });
 

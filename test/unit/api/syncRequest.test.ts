@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   formatSyncRequest,
@@ -57,8 +57,8 @@ const request: fc.Arbitrary<SyncRequest> = fc.record({
   supersedes: fc.array(id, { maxLength: 256 }),
 });
 
-it('A formatted sync request can be parsed again', () => {
-  fc.assert(
+it('A formatted sync request can be parsed again', async () => {
+  await fc.assert(
     fc.property(request, (one) => {
       expect(parseSyncRequest(formatSyncRequest(one))).toEqual(one);
     }),
@@ -116,8 +116,8 @@ describe('joinOrReplace', () => {
     expect(joinOrReplace(theirs({ rerender: true }), [], mine)).toMatchObject({ join: { rerender: true } });
   });
 
-  it('keeps the strongest request and the ids of all replaced ones', () => {
-    fc.assert(
+  it('keeps the strongest request and the ids of all replaced ones', async () => {
+    await fc.assert(
       fc.property(request, fc.boolean(), (waiting, force) => {
         const decision = joinOrReplace(formatSyncRequest(waiting), [], { id: 'mine', force });
         const result = 'join' in decision ? decision.join : decision.write;

@@ -37,7 +37,7 @@ test('A claim and its password wait, return with a revert, and go when a grace i
   await setPassword();
   const before = await uids();
   await change('app', []);
-  await expect.poll(waits).toEqual(BOTH_WAIT);
+  await expect.poll(() => waits()).toEqual(BOTH_WAIT);
   expect(await releases.find('deployments/db', '/apis/apps/v1')).toBeUndefined();
 
   await change('app', DATABASE);
@@ -45,7 +45,7 @@ test('A claim and its password wait, return with a revert, and go when a grace i
 
   await releases.patch({ spec: { syncPolicy: prunes({ grace: '2s' }) } });
   await change('app', []);
-  await expect.poll(uids).toEqual(NONE);
+  await expect.poll(() => uids()).toEqual(NONE);
 });
 
 test('Of the Secrets of a chart, only those wait that it generates or looks up', async () => {
@@ -78,7 +78,7 @@ test('A restart does not extend a grace, and `release prune` ends it', LONG_ONLY
   await install('app', DATABASE, prunes({ grace: '1h' }));
   await setPassword();
   await releases.inline(sourceOf(filler('app')));
-  await expect.poll(waits).toEqual(BOTH_WAIT);
+  await expect.poll(() => waits()).toEqual(BOTH_WAIT);
   const { status } = await releases.get();
   await releases.restartController();
   expect((await releases.sync()).status?.unpruned).toEqual(status?.unpruned);
@@ -92,13 +92,13 @@ test('A late Release takes the data, although its old Release is suspended', LON
   await setPassword();
   const before = await uids();
   await change('app', []);
-  await expect.poll(waits).toEqual(BOTH_WAIT);
+  await expect.poll(() => waits()).toEqual(BOTH_WAIT);
   await releases.suspend();
 
   await install('late', DATABASE);
   await releases.patch({ spec: { suspend: false } });
 
-  await expect.poll(waits).toEqual({});
+  await expect.poll(() => waits()).toEqual({});
   expect([await uids(), await ownerOfClaim()]).toEqual([before, 'late']);
 });
 
@@ -121,7 +121,9 @@ test(
 
     await change('app', []);
 
-    await expect.poll(waits).toEqual({ StatefulSet: 'Grace', Secret: 'Workload', Namespace: 'Grace' });
+    await expect
+      .poll(() => waits())
+      .toEqual({ StatefulSet: 'Grace', Secret: 'Workload', Namespace: 'Grace' });
     await expect.poll(() => releases.listed()).not.toContain(empty);
   },
 );
@@ -226,7 +228,7 @@ test('A resource that makes a password waits with a database, and access does no
 
   await releases.ready('PruneUndecided');
   await expect
-    .poll(waits)
+    .poll(() => waits())
     .toEqual({ Password: 'Decision', Database: 'Grace', CustomResourceDefinition: 'Object' });
   await releases.cluster.api.must('PATCH', `${path}/databases/a`, { metadata: { finalizers: null } });
 });

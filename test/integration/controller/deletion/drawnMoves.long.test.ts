@@ -1,9 +1,10 @@
 // Each drawn commit deals the same objects to three Releases that wait for each other. No claim may be lost, and no Release stuck.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RELEASE_LABEL } from '../../../../api/annotations.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import { repeats, SEED } from '../../../support/size.ts';
+import { sampleUnbiased } from '../../../support/unbiased.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, useReleases } from '../fixture.ts';
 import { hook } from '../hookObjects.ts';
@@ -54,7 +55,7 @@ async function settled(owners: string) {
 }
 
 const deal = fc.string({ unit: fc.constantFrom(...NAMES), minLength: 4, maxLength: 4 });
-const CASES = fc.sample(
+const CASES = await sampleUnbiased(
   fc.tuple(
     fc.constantFrom(...(Object.keys(ORDERS) as (keyof typeof ORDERS)[])),
     fc.subarray(NAMES, { maxLength: 1 }),
@@ -63,7 +64,7 @@ const CASES = fc.sample(
       maxLength: 3,
     }),
   ),
-  { seed: SEED, numRuns: repeats({ short: 1, long: 6 }), unbiased: true },
+  { seed: SEED, numRuns: repeats({ short: 1, long: 6 }) },
 );
 
 test.each(CASES)(

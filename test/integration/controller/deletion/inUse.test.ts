@@ -38,7 +38,7 @@ test('A Secret and a claim stay while a workload that no Release has applied nam
   expect(await uids()).toEqual(before);
 
   await releases.cluster.api.must('DELETE', `${path('deployments', '/apis/apps/v1')}/db`);
-  await expect.poll(uids).toEqual(NONE);
+  await expect.poll(() => uids()).toEqual(NONE);
 });
 
 test(
@@ -122,7 +122,7 @@ test(
     const before = await uids();
     await change('db', []);
     await change('app', []);
-    await expect.poll(waits).toEqual({ Secret: 'Claim' });
+    await expect.poll(() => waits()).toEqual({ Secret: 'Claim' });
 
     expect(await command('prune', 'app', 'secret/login')).toMatchObject({ code: 0 });
     expect(await uids()).toEqual({ ...before, secret: undefined });
@@ -193,7 +193,7 @@ test('The password of a claim stays if the workload changes to others', LONG_ONL
   await setPassword();
   await change('app', JSON.parse(renamed) as object[]);
   await releases.sync();
-  await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Secret: 'Grace' });
+  await expect.poll(() => waits()).toEqual({ PersistentVolumeClaim: 'Grace', Secret: 'Grace' });
 });
 
 test(
@@ -213,7 +213,7 @@ test(
     );
     await releases.patch({ spec: { suspend: false, source: { inline: sourceOf(filler('app')) } } });
     await releases.ready('Applied');
-    await expect.poll(waits).toEqual({ Secret: 'Claim' });
+    await expect.poll(() => waits()).toEqual({ Secret: 'Claim' });
   },
 );
 
@@ -238,9 +238,9 @@ test(
     await create('secrets', { metadata: { name: 'login', ownerReferences } });
 
     await change('app', [DATA, workloadOf()]);
-    await expect.poll(waits).toEqual({ Password: 'Workload' });
+    await expect.poll(() => waits()).toEqual({ Password: 'Workload' });
     await releases.inline(sourceOf(filler('app')));
-    await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Decision' });
+    await expect.poll(() => waits()).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Decision' });
 
     expect(await command('prune', 'app')).toMatchObject({ code: 0 });
     expect(await releases.listed()).toEqual(['app']);

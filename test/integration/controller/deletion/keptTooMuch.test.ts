@@ -23,7 +23,7 @@ test('A Secret from the source does not wait with a claim, nor does an optional 
   const web = reader('web', [{ secretRef: { name: 'login' } }]);
   await install('app', [DATA, LOGIN, web, staying, filler('overrides')], KEEPS_DATA);
   await change('app', [staying]);
-  await expect.poll(waits).toEqual({ PersistentVolumeClaim: 'Grace' });
+  await expect.poll(() => waits()).toEqual({ PersistentVolumeClaim: 'Grace' });
   expect([await releases.find('secrets/login'), await releases.find('configmaps/overrides')]).toEqual([
     undefined,
     undefined,

@@ -81,7 +81,7 @@ test.for([
 
   await push({ 'app/db.yaml': '', ...moved });
 
-  await expect.poll(waits).toEqual(expected);
+  await expect.poll(() => waits()).toEqual(expected);
 });
 
 test('A Release whose branch is gone does not hold the deletion of another one', LONG_ONLY, async () => {

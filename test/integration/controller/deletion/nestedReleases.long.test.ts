@@ -1,12 +1,13 @@
 // A Release whose source has Releases is rearranged. The UIDs of the application's objects tell whether anything was lost.
 import { setTimeout as delay } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SET_LABEL } from '../../../../api/annotations.ts';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { Release } from '../../../../api/release.ts';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
 import { repeats, SEED } from '../../../support/size.ts';
+import { sampleUnbiased } from '../../../support/unbiased.ts';
 import { claimOf, configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, useReleases } from '../fixture.ts';
 import { useSet } from '../sets/fixture.ts';
@@ -276,10 +277,9 @@ const commit = fc.tuple(
   fc.constantFrom('the parent', 'a child', 'another child', 'a grandchild', 'the same child one level down'),
   fc.constantFrom('settle', 'kill', 20, 100, 250),
 );
-const DRAWN = fc.sample(fc.array(commit, { minLength: 5, maxLength: 5 }), {
+const DRAWN = await sampleUnbiased(fc.array(commit, { minLength: 5, maxLength: 5 }), {
   seed: SEED,
   numRuns: repeats({ short: 1, long: 6 }),
-  unbiased: true,
 });
 
 test.each(DRAWN.map((commits) => [commits]))('The claim outlasts %j', async (commits) => {

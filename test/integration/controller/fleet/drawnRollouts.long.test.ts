@@ -1,9 +1,10 @@
 // The simulations of Fleets and sets have a model of the Release. Here real Releases follow drawn steps, and only the test knows which
 // versions are good.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { WAIT_LIMIT_MS } from '../../../controlplane/limits.ts';
 import { repeats, SEED } from '../../../support/size.ts';
+import { sampleUnbiased } from '../../../support/unbiased.ts';
 import { useReleases } from '../fixture.ts';
 import { useSet } from '../sets/fixture.ts';
 import { ACCOUNTS, Estate, FLAWS, POLICIES } from './estate.ts';
@@ -37,14 +38,14 @@ const step = fc.oneof(
   fc.constantFrom(...FLAWS),
   fc.constantFrom('good', 'revert', 'resume', 'free', 'back', 'deadline'),
 );
-const CASES = fc.sample(
+const CASES = await sampleUnbiased(
   fc.tuple(
     fc.constantFrom('Fleet', 'ReleaseSet'),
     fc.constantFrom('Automatic', 'Manual'),
     fc.constantFrom(...(Object.keys(POLICIES) as (keyof typeof POLICIES)[])),
     fc.array(step, { minLength: 3, maxLength: 5 }),
   ),
-  { seed: SEED, numRuns: repeats({ short: 1, long: 6 }), unbiased: true },
+  { seed: SEED, numRuns: repeats({ short: 1, long: 6 }) },
 );
 
 test.each(CASES)(

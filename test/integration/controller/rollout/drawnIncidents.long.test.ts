@@ -1,7 +1,8 @@
 // Drawn steps of an incident. Only the test knows which versions are good, and it reads the objects, not the status.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { repeats, SEED } from '../../../support/size.ts';
+import { sampleUnbiased } from '../../../support/unbiased.ts';
 import { reconciles } from '../drift/reconcileRequests.ts';
 import { condition, useReleases } from '../fixture.ts';
 import { Incident, STEPS, whole } from './incident.ts';
@@ -10,12 +11,12 @@ const releases = useReleases();
 
 type Step = keyof typeof STEPS;
 
-const INCIDENTS = fc.sample(
+const INCIDENTS = await sampleUnbiased(
   fc.tuple(
     fc.constantFrom<Step>('bad', 'badGated'),
     fc.array(fc.constantFrom(...(Object.keys(STEPS) as Step[])), { minLength: 2, maxLength: 7 }),
   ),
-  { seed: SEED, numRuns: repeats({ short: 1, long: 15 }), unbiased: true },
+  { seed: SEED, numRuns: repeats({ short: 1, long: 15 }) },
 );
 
 test.each(INCIDENTS)('After %s and %j, a good version runs at the deadline', async (first, steps) => {

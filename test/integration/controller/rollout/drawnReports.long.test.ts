@@ -1,5 +1,5 @@
 // After each drawn step of an incident, what Convoy says is compared with the objects on the cluster.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { ReleaseInventorySpec } from '../../../../api/inventory.ts';
 import type { KubeObject } from '../../../../api/object.ts';
@@ -10,6 +10,7 @@ import { valueAt } from '../../../../engine/objects/pointer.ts';
 import { clusterWaveStatusOf } from '../../../../engine/waves/clusterWave.ts';
 import { releasePage } from '../../../../plugin/release/statusPage.ts';
 import { repeats, SEED } from '../../../support/size.ts';
+import { sampleUnbiased } from '../../../support/unbiased.ts';
 import { reconciles } from '../drift/reconcileRequests.ts';
 import { condition, useReleases } from '../fixture.ts';
 import { hookYaml } from '../hookObjects.ts';
@@ -118,7 +119,7 @@ const COMMON = fc.constantFrom<Step>(
   'sync',
 );
 
-const INCIDENTS = fc.sample(
+const INCIDENTS = await sampleUnbiased(
   fc.tuple(
     fc.constantFrom(...(Object.keys(POLICIES) as (keyof typeof POLICIES)[])),
     fc.array(fc.oneof(fc.constantFrom(...(Object.keys(ALL_STEPS) as Step[])), COMMON), {
@@ -126,7 +127,7 @@ const INCIDENTS = fc.sample(
       maxLength: 10,
     }),
   ),
-  { seed: SEED, numRuns: repeats({ short: 1, long: 15 }), unbiased: true },
+  { seed: SEED, numRuns: repeats({ short: 1, long: 15 }) },
 );
 
 test.each(INCIDENTS)('With the policy %s, the reports are true after each of %j', async (policy, steps) => {

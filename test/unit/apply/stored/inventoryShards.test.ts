@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { InventoryEntry } from '../../../../api/inventory.ts';
 import { entriesOf, shardSpecs } from '../../../../apply/stored/inventoryShards.ts';
@@ -19,12 +19,12 @@ const entry = (name: string, renderRef: string, assessedFor?: string): Inventory
   }),
 });
 
-test('Entries are read as they were stored, whatever the order of the shards', () => {
+test('Entries are read as they were stored, whatever the order of the shards', async () => {
   const render = fc.constantFrom('a', 'b', 'c');
   const drawn = fc
     .tuple(fc.string(), render, fc.option(render, { nil: undefined }))
     .map((parts) => entry(...parts));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(drawn)), (shards) => {
       expect(entriesOf(shardSpecs(shards).toReversed())).toEqual(shards.toReversed().flat());
     }),

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Uses } from '../../../../controller/base/uses.ts';
 
 const KEYS = ['a', 'b', 'c'];
 const key = fc.constantFrom(...KEYS);
 
-test('After any changes, both directions agree with a list of pairs, and nothing empty is kept', () => {
+test('After any changes, both directions agree with a list of pairs, and nothing empty is kept', async () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('add', 'remove', 'forget'), key, key));
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (script) => {
       const uses = new Uses();
       let pairs: string[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type FieldSet, minus, union, within, without } from '../../../../engine/drift/fieldSet.ts';
 
@@ -16,8 +16,8 @@ const { set: SETS } = fc.letrec<{ set: FieldSet; below: FieldSet }>((tie) => ({
   set: fc.dictionary(fc.constantFrom('f:a', 'f:b', 'k:{"name":"c"}', 'v:"d"'), tie('below'), { minKeys: 1 }),
 }));
 
-test('A union contains exactly the members of both sets', () => {
-  fc.assert(
+test('A union contains exactly the members of both sets', async () => {
+  await fc.assert(
     fc.property(SETS, SETS, (a, b) => {
       const all = new Set([...members(a), ...members(b)]);
       expect(members(union(a, b))).toEqual([...all].sort());
@@ -44,8 +44,8 @@ test.each<[string, FieldSet, FieldSet, FieldSet | undefined]>([
   expect(minus(set, other)).toEqual(rest);
 });
 
-test('The union of a set with itself is the same set', () => {
-  fc.assert(
+test('The union of a set with itself is the same set', async () => {
+  await fc.assert(
     fc.property(SETS, (set) => {
       expect(union(set, set)).toEqual(set);
     }),

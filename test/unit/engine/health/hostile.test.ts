@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HEALTH_STATES } from '../../../../api/healthRules.ts';
 import { MAX_HEALTH_MESSAGE } from '../../../../api/limits.ts';
@@ -59,8 +59,8 @@ describe.each(byKind)('%s', (_, healthy) => {
     expect(assess({ ...healthy, status: null }, NOW)).toEqual(assess({ ...healthy, status: undefined }, NOW));
   });
 
-  it('is Progressing as long as an earlier generation is observed', () => {
-    fc.assert(
+  it('is Progressing as long as an earlier generation is observed', async () => {
+    await fc.assert(
       fc.property(fc.nat(1000), fc.integer({ min: 1, max: 1000 }), (observed, ahead) => {
         const metadata = { ...healthy.metadata, generation: observed + ahead };
         const status = { ...(healthy['status'] as object), observedGeneration: observed };
@@ -70,7 +70,7 @@ describe.each(byKind)('%s', (_, healthy) => {
     );
   });
 
-  it('is assessed without errors or side effects, and always with the same result', () => {
+  it('is assessed without errors or side effects, and always with the same result', async () => {
     const status = fc.oneof(
       fc.jsonValue(),
       fc.dictionary(
@@ -81,7 +81,7 @@ describe.each(byKind)('%s', (_, healthy) => {
         ),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(status, fc.jsonValue(), (anyStatus, anySpec) => {
         const hostile: KubeObject = { ...healthy, status: anyStatus, spec: anySpec };
         const before = JSON.stringify(hostile);
@@ -98,8 +98,8 @@ describe.each(byKind)('%s', (_, healthy) => {
 });
 
 describe('A value that is not an object', () => {
-  it('is Unknown', () => {
-    fc.assert(
+  it('is Unknown', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(assess(value as KubeObject, NOW).state).toBe('Unknown');
       }),

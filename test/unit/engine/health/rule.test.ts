@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HEALTH_STATES } from '../../../../api/healthRules.ts';
 import { MAX_HEALTH_MESSAGE } from '../../../../api/limits.ts';
@@ -141,9 +141,9 @@ describe('An object with an outdated status', () => {
   const generations = fc.record({ observed: fc.nat(1000), ahead: fc.integer({ min: 1, max: 1000 }) });
   const rules = [ruleOf({ healthy: 'true' })];
 
-  it('is Progressing, whatever the rule returns', () => {
+  it('is Progressing, whatever the rule returns', async () => {
     const states = fc.constantFrom('healthy', 'degraded', 'progressing');
-    fc.assert(
+    await fc.assert(
       fc.property(generations, states, fc.boolean(), ({ observed, ahead }, says, asText) => {
         const metadata = { generation: observed + ahead };
         const status = { observedGeneration: asText ? String(observed) : observed };
@@ -152,8 +152,8 @@ describe('An object with an outdated status', () => {
     );
   });
 
-  it('is Progressing if all its conditions describe an earlier generation', () => {
-    fc.assert(
+  it('is Progressing if all its conditions describe an earlier generation', async () => {
+    await fc.assert(
       fc.property(generations, ({ observed, ahead }) => {
         const metadata = { generation: observed + ahead };
         expect(
@@ -218,8 +218,8 @@ describe('The current time', () => {
     );
   });
 
-  it('is used to find the exact second of a change', () => {
-    fc.assert(
+  it('is used to find the exact second of a change', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 23 * 3600 }), (seconds) => {
         const since = new Date(NOW.getTime() - 3_600_000).toISOString();
         const rule = { healthy: `now >= timestamp(status.since) + duration('${3600 + seconds}s')` };
@@ -232,10 +232,10 @@ describe('The current time', () => {
 });
 
 describe('An object with arbitrary content', () => {
-  it('is assessed without errors or side effects, and always with the same result', () => {
+  it('is assessed without errors or side effects, and always with the same result', async () => {
     const value = fc.jsonValue();
     const status = fc.oneof(value, fc.record({ conditions: value, phase: value }, { requiredKeys: [] }));
-    fc.assert(
+    await fc.assert(
       fc.property(status, value, (anyStatus, spec) => {
         const object = widget({ status: anyStatus, spec });
         const before = JSON.stringify(object);

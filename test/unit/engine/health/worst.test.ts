@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HEALTH_STATES } from '../../../../api/healthRules.ts';
 import { summarise } from '../../../../engine/health/assessment.ts';
@@ -25,8 +25,8 @@ it('The summary counts the objects in each state', () => {
   });
 });
 
-it('The summary does not depend on the order of the objects, and is AllHealthy only if all are Healthy', () => {
-  fc.assert(
+it('The summary does not depend on the order of the objects, and is AllHealthy only if all are Healthy', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...HEALTH_STATES)), (states) => {
       const summary = of(...states);
       expect(of(...states.toReversed())).toEqual(summary);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hookJob, hookJobName, withheldTtl } from '../../../../engine/hooks/job.ts';
 import { hookOf, OTHER, releaseWith, RENDER } from './support.ts';
@@ -7,9 +7,9 @@ import { valueAt } from '../../../../engine/objects/pointer.ts';
 const SYNC = { renderRef: RENDER, startedAt: '2026-01-01T00:00:00.000Z' };
 const OCCASION = { renderRef: RENDER, revision: 'v1', reason: 'NewRender' };
 
-test('The name of a hook Job is always a valid DNS label', () => {
+test('The name of a hook Job is always a valid DNS label', async () => {
   const part = fc.stringMatching(/^[a-z0-9]([a-z0-9.-]{0,250}[a-z0-9])?$/);
-  fc.assert(
+  await fc.assert(
     fc.property(part, part, (release, name) => {
       const owner = releaseWith();
       owner.metadata.name = release;

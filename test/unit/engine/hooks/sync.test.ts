@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HOOK_PHASES } from '../../../../api/annotations.ts';
 import type { HookStatus, HookSync } from '../../../../api/release.ts';
@@ -168,8 +168,8 @@ const someHooks = fc
     ),
   );
 
-test('A phase always ends, runs each hook at most once, and stops at the first required hook that fails', () => {
-  fc.assert(
+test('A phase always ends, runs each hook at most once, and stops at the first required hook that fails', async () => {
+  await fc.assert(
     fc.property(someHooks, fc.array(fc.boolean(), { minLength: 9, maxLength: 9 }), (hooks, outcomes) => {
       let record = beginSync(hooks, { renderRef: RENDER, request: undefined }, NOW);
       const started: string[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { globMatches } from '../../../../engine/mutations/target.ts';
 
@@ -33,9 +33,9 @@ function naive(pattern: string, text: string): boolean {
   return text !== '' && (pattern.startsWith('?') || pattern[0] === text[0]) && naive(rest, text.slice(1));
 }
 
-test('The result is always the same as that of a simple implementation', () => {
+test('The result is always the same as that of a simple implementation', async () => {
   const letters = (chars: string[]) => fc.string({ unit: fc.constantFrom(...chars), maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(letters(['a', 'b', '*', '?']), letters(['a', 'b']), (pattern, text) => {
       expect(globMatches(pattern, text)).toBe(naive(pattern, text));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Mutation } from '../../../../api/release.ts';
 import { imageText, parseImage } from '../../../../engine/mutations/images.ts';
@@ -20,9 +20,9 @@ test.for([
   expect(parseImage(image)).toEqual({ name, tag, digest });
 });
 
-test('Formatting a parsed image returns the original text', () => {
+test('Formatting a parsed image returns the original text', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', '1', ':', '/', '@', '.'), maxLength: 12 });
-  fc.assert(fc.property(text, (image) => imageText(parseImage(image)) === image));
+  await fc.assert(fc.property(text, (image) => imageText(parseImage(image)) === image));
 });
 
 const pod = (image: unknown) => ({ containers: [{ name: 'a', image }] });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyOf, keyString, type KubeObject } from '../../../../api/object.ts';
 import type { Mutation } from '../../../../api/release.ts';
@@ -219,8 +219,8 @@ describe('Any list of mutations', () => {
   const objects = fc.uniqueArray(object, { selector: key, maxLength: 8 });
   const mutations = fc.array(mutation, { maxLength: 5 });
 
-  test('preserves the set of objects and always gives the same result', () => {
-    fc.assert(
+  test('preserves the set of objects and always gives the same result', async () => {
+    await fc.assert(
       fc.property(objects, mutations, (given, made) => {
         const before = structuredClone(given);
         const after = mutated(given, made);
@@ -231,8 +231,8 @@ describe('Any list of mutations', () => {
     );
   });
 
-  test('gives the same result when it is applied twice, if it only sets waves', () => {
-    fc.assert(
+  test('gives the same result when it is applied twice, if it only sets waves', async () => {
+    await fc.assert(
       fc.property(objects, fc.array(syncWave, { maxLength: 5 }), (given, made) => {
         const once = mutated(given, made);
         expect(mutated(once, made)).toEqual(once);

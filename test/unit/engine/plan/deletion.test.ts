@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { StageName } from '../../../../api/inventory.ts';
 import { keyString } from '../../../../api/object.ts';
@@ -89,8 +89,8 @@ const applied = consistentRender.map((render) =>
   planOf(render).waves.flatMap(({ stages }) => stages.flatMap(({ objects }) => objects)),
 );
 
-test('Every object is deleted exactly once', () => {
-  fc.assert(
+test('Every object is deleted exactly once', async () => {
+  await fc.assert(
     fc.property(applied, (objects) => {
       const entries = objects.map(({ key, stage, deleteOrder }) => ({ ...key, stage, deleteOrder }));
       const deleted = planDeletion(entries).flatMap(({ stages }) => stages.flatMap((stage) => stage.entries));
@@ -99,8 +99,8 @@ test('Every object is deleted exactly once', () => {
   );
 });
 
-test('Within one delete-order, the stages are the reverse of those of the apply', () => {
-  fc.assert(
+test('Within one delete-order, the stages are the reverse of those of the apply', async () => {
+  await fc.assert(
     fc.property(applied, (all) => {
       // Custom resources go first, whatever their stage was.
       const objects = all.filter(({ key, stage }) => isBuiltInGroup(key.group) || stage === 'Instances');
@@ -120,8 +120,8 @@ test('Within one delete-order, the stages are the reverse of those of the apply'
   );
 });
 
-test('No object is deleted before the objects that depend on it', () => {
-  fc.assert(
+test('No object is deleted before the objects that depend on it', async () => {
+  await fc.assert(
     fc.property(
       applied,
       fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 30, maxLength: 30 }),

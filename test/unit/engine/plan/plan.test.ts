@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { StageName } from '../../../../api/inventory.ts';
 import { keyOf, keyString, type KubeObject } from '../../../../api/object.ts';
@@ -165,8 +165,8 @@ test('The plan of an empty render has no waves', () => {
   expect(planOf([]).waves).toEqual([]);
 });
 
-test('Every object is planned exactly once', () => {
-  fc.assert(
+test('Every object is planned exactly once', async () => {
+  await fc.assert(
     fc.property(consistentRender, (render) => {
       const keys = (list: readonly KubeObject[]) => list.map((object) => keyString(keyOf(object))).sort();
       expect(keys(placed(planOf(render)).map(({ object }) => object))).toEqual(keys(render));
@@ -174,8 +174,8 @@ test('Every object is planned exactly once', () => {
   );
 });
 
-test('The plan does not depend on the order of the objects', () => {
-  fc.assert(
+test('The plan does not depend on the order of the objects', async () => {
+  await fc.assert(
     fc.property(
       consistentRender.chain((render) =>
         fc.tuple(fc.constant(render), fc.shuffledSubarray(render, { minLength: render.length })),
@@ -187,8 +187,8 @@ test('The plan does not depend on the order of the objects', () => {
   );
 });
 
-test('Waves are in ascending order, and no wave or stage is empty', () => {
-  fc.assert(
+test('Waves are in ascending order, and no wave or stage is empty', async () => {
+  await fc.assert(
     fc.property(consistentRender, (render) => {
       const { waves } = planOf(render);
       const numbers = waves.map(({ number }) => number);
@@ -203,8 +203,8 @@ test('Waves are in ascending order, and no wave or stage is empty', () => {
   );
 });
 
-test('If the order rules are met, objects are applied after their dependencies', () => {
-  fc.assert(
+test('If the order rules are met, objects are applied after their dependencies', async () => {
+  await fc.assert(
     fc.property(consistentRender, (render) => {
       expect(orderProblems(render)).toEqual([]);
       const places = new Map(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { apiVersionOf, type KubeObject } from '../../../../api/object.ts';
 import { PREFIX } from '../../../../api/annotations.ts';
 

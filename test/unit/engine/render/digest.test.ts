@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { canonicalJson, sortObjects } from '../../../../engine/objects/canonical.ts';
@@ -38,8 +38,8 @@ function reversed(value: unknown): unknown {
   );
 }
 
-test('The digest of a render does not depend on the order of keys or objects', () => {
-  fc.assert(
+test('The digest of a render does not depend on the order of keys or objects', async () => {
+  await fc.assert(
     fc.property(objects, (list) => {
       expect(refOf(list.toReversed().map((object) => reversed(object) as KubeObject))).toBe(refOf(list));
     }),
@@ -54,8 +54,8 @@ test('The digest of a render does not depend on the files that contain the objec
   expect(ref(manyFiles)).toBe(ref(oneFile));
 });
 
-test('The digest of a render changes with every value', () => {
-  fc.assert(
+test('The digest of a render changes with every value', async () => {
+  await fc.assert(
     fc.property(objects, fc.nat(), data, (list, index, fields) => {
       const changed = list.map((object, i) =>
         i === index % list.length ? { ...object, ...fields } : object,
@@ -72,11 +72,11 @@ test('The digest of a render distinguishes numbers that are equal as doubles', (
   expect(refWith('9007199254740993')).not.toBe(refWith('9007199254740992'));
 });
 
-test('Canonical JSON represents the same value with sorted keys', () => {
+test('Canonical JSON represents the same value with sorted keys', async () => {
   expect(
     canonicalJson(parseJson('{"b": [1, {"z": null, "a": 2}], "B": "x", "é": 12345678901234567890}')),
   ).toBe('{"B":"x","b":[1,{"a":2,"z":null}],"é":12345678901234567890}');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(JSON.parse(canonicalJson(value))).toEqual(JSON.parse(JSON.stringify(value)));
     }),

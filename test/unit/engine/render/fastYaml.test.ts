@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RENDER_LIMITS } from '../../../../engine/objects/limits.ts';
 import { parseFastYaml } from '../../../../engine/yaml/fastYaml.ts';
@@ -43,10 +43,10 @@ const PIECES = [
   ...['', ' ', '- ', ': ', ' #', '\t', '\u00a0', '\n', '\n ', '\n  ', '\n    ', '\n- ', '\n\n'],
 ];
 
-test('Whatever it reads of edited documents, the other parser reads in the same way', () => {
+test('Whatever it reads of edited documents, the other parser reads in the same way', async () => {
   const edit = fc.tuple(fc.nat({ max: 9_999 }), fc.nat({ max: 2 }), fc.constantFrom(...PIECES));
   let read = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...ORDINARY), fc.array(edit, { maxLength: 3 }), (ordinary, edits) => {
       let text = ordinary;
       for (const [place, removed, piece] of edits) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exactNumber } from '../../../../engine/objects/value.ts';
 import { parseJson, parseJsonStream } from '../../../../engine/yaml/json.ts';
@@ -7,8 +7,8 @@ const plainJson = fc
   .jsonValue({ maxDepth: 4 })
   .filter((value) => !JSON.stringify(value).includes('__proto__'));
 
-test('The parser returns the same values as JSON.parse', () => {
-  fc.assert(
+test('The parser returns the same values as JSON.parse', async () => {
+  await fc.assert(
     fc.property(plainJson, fc.constantFrom(undefined, 2, '\t'), (value, indent) => {
       const text = JSON.stringify(value, undefined, indent);
       expect(parseJson(text)).toEqual(JSON.parse(text));
@@ -16,14 +16,14 @@ test('The parser returns the same values as JSON.parse', () => {
   );
 });
 
-test('The parser rejects every text that JSON.parse rejects', () => {
+test('The parser rejects every text that JSON.parse rejects', async () => {
   const broken = fc.tuple(
     plainJson,
     fc.nat(),
     fc.nat({ max: 2 }),
     fc.constantFrom('', ',', '"', '}', ']', '\\', '0', '-', '\n', 'e', '\u0001'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(broken, ([value, position, removed, added]) => {
       const text = JSON.stringify(value);
       const at = position % (text.length + 1);
@@ -64,8 +64,8 @@ function exactly(text: string): string {
   return (sign === '-' ? -scaled : scaled).toString();
 }
 
-test('Every number keeps its exact value when it is parsed and serialized', () => {
-  fc.assert(
+test('Every number keeps its exact value when it is parsed and serialized', async () => {
+  await fc.assert(
     fc.property(decimal, (text) => {
       expect(exactly(JSON.stringify(parseJson(`[${text}]`)).slice(1, -1))).toBe(exactly(text));
     }),
@@ -73,8 +73,8 @@ test('Every number keeps its exact value when it is parsed and serialized', () =
   );
 });
 
-test('Every int64 is parsed exactly', () => {
-  fc.assert(
+test('Every int64 is parsed exactly', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (integer) => {
       expect(JSON.stringify(exactNumber(integer.toString()))).toBe(integer.toString());
     }),

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RenderError } from '../../../../engine/objects/errors.ts';
 import { isMap, sameJson } from '../../../../engine/objects/value.ts';
@@ -71,8 +71,7 @@ test('Convoy turns any number as a key, and any binary value, into the same text
     fc.integer({ min: -149, max: 127 }).map((power) => (2 ** power).toExponential()),
     fc.bigInt(-(2n ** 64n), 2n ** 63n - 1n),
   );
-  const fields = fc
-    .sample(fc.tuple(key, fc.uint8Array()), { seed: 1, numRuns: 3000 })
+  const fields = (await fc.sample(fc.tuple(key, fc.uint8Array()), { seed: 1, numRuns: 3000 }))
     // Its last digit depends on the version of Go that kubectl was built with.
     .filter(([name]) => Math.abs(Number(name)) !== 2 ** -12)
     .map(([name, bytes]) => `- ${name}: !!binary ${Buffer.from(bytes).toString('base64')}\n`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { parseLibraryYaml } from '../../../../engine/yaml/libraryYaml.ts';
@@ -17,8 +17,8 @@ const { value: anyValue } = fc.letrec((tie) => ({
   map: fc.dictionary(key, tie('value'), { maxKeys: 4, noNullPrototype: true }),
 }));
 
-test('Every value is unchanged after it is serialized to YAML and parsed again', () => {
-  fc.assert(
+test('Every value is unchanged after it is serialized to YAML and parsed again', async () => {
+  await fc.assert(
     fc.property(anyValue, (value) => {
       const text = stringify({ root: value }, { version: '1.1' });
       const [parsed] = parseLibraryYaml(text);

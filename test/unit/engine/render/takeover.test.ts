@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../../api/object.ts';
@@ -66,14 +66,14 @@ test.each([
   ]);
 });
 
-test('A password keeps its value, whatever signs it has', () => {
+test('A password keeps its value, whatever signs it has', async () => {
   const password = fc.string({ minLength: 16, maxLength: 16, unit: 'grapheme-ascii' }).map((text) =>
     // fast-check prefers a few texts, and real ones share nothing.
     Array.from(text, (sign, at) => String.fromCharCode(33 + ((sign.charCodeAt(0) * 31 + at * 17) % 94))).join(
       '',
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(password, password, password, (first, second, old) => {
       fc.pre(Array.from(first).filter((sign, at) => sign === second[at]).length < 3);
       const randoms = [first, second];

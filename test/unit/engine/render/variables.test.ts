@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { Problems, RenderError } from '../../../../engine/objects/errors.ts';
@@ -104,8 +104,8 @@ describe('Replacing variables fails with the line number', () => {
   });
 });
 
-test('Any text is unchanged after replacement if its dollar signs are doubled', () => {
-  fc.assert(
+test('Any text is unchanged after replacement if its dollar signs are doubled', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom('$', '{', '}', 'a', ':', '=', '\n') }), (text) => {
       expect(replaced(text.replaceAll('$', '$$$$'))).toBe(text);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HEALTH_STATES, type HealthState } from '../../../../api/healthRules.ts';
 import type { RolloutHealth } from '../../../../engine/rollout/rollout.ts';
@@ -126,8 +126,8 @@ const events: fc.Arbitrary<fc.Command<object, Machine>>[] = [
   fc.constant(new Event('restart', (machine) => machine.restart())),
 ];
 
-test('The rules for rollouts are met after any sequence of events', () => {
-  fc.assert(
+test('The rules for rollouts are met after any sequence of events', async () => {
+  await fc.assert(
     fc.property(fc.commands(events, { maxCommands: 60, size: 'max' }), (commands) => {
       fc.modelRun(() => ({ model: {}, real: new Machine() }), commands);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { objectsOfPlan, planOf, STAGE_ORDER } from '../../../../engine/plan/plan.ts';
@@ -10,10 +10,10 @@ const sketch = (kind: string, wave: number, index: number): KubeObject => ({
   metadata: { name: `${kind}-${index}`, annotations: { 'convoy.kumodo.io/sync-wave': String(wave) } },
 });
 
-test('A rollback applies all objects in one wave, in the order of the stages, without changing their own wave', () => {
+test('A rollback applies all objects in one wave, in the order of the stages, without changing their own wave', async () => {
   const kind = fc.constantFrom('Namespace', 'ServiceAccount', 'ConfigMap', 'Service');
   const drawn = fc.array(fc.tuple(kind, fc.integer({ min: -3, max: 3 })), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(drawn, (sketches) => {
       const plan = planOf(sketches.map(([name, wave], index) => sketch(name, wave, index)));
       const once = inOneStep(plan);

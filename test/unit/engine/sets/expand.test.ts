@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
@@ -46,9 +46,9 @@ describe('An expression', () => {
     expect(() => filled(template)).toThrow(message);
   });
 
-  test('never makes structure or another expression of a text', () => {
+  test('never makes structure or another expression of a text', async () => {
     const text = fc.oneof(fc.string(), fc.constantFrom('a\nb: c', '<< 1 >>', '__proto__', '{"a":1}'));
-    fc.assert(
+    await fc.assert(
       fc.property(text, (name) => {
         const result = filled(
           { a: '<< app.name >>', b: 'x<< app.name >>', c: { '<< app.name >>': 1 } },

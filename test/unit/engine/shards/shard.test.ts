@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { holdsCluster, holdsRelease } from '../../../../engine/shards/shard.ts';
 
@@ -20,8 +20,8 @@ describe('Shards', () => {
     expect(indexesOf(count).filter((index) => holdsCluster({ index, count }, name))).toEqual([expected]);
   });
 
-  it('manage each cluster exactly once', () => {
-    fc.assert(
+  it('manage each cluster exactly once', async () => {
+    await fc.assert(
       fc.property(cluster, fc.integer({ min: 1, max: 64 }), ([namespace, name], count) => {
         const holders = indexesOf(count).filter((index) =>
           holdsCluster({ index, count }, `${namespace}/${name}`),
@@ -31,8 +31,8 @@ describe('Shards', () => {
     );
   });
 
-  it('manage all Releases of a cluster together, or those of a namespace if they have no cluster', () => {
-    fc.assert(
+  it('manage all Releases of a cluster together, or those of a namespace if they have no cluster', async () => {
+    await fc.assert(
       fc.property(cluster, fc.integer({ min: 1, max: 64 }), ([namespace, name], count) => {
         const spec = { source: { inline: '' }, ...(name === '' ? {} : { clusterRef: { name } }) };
         for (const index of indexesOf(count)) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ORDER_MAX, ORDER_MIN, SYNC_STRATEGIES } from '../../../../api/annotations.ts';
 import {
@@ -129,8 +129,8 @@ describe('For any set of Releases,', () => {
     );
   const now = fc.nat(2e6);
 
-  test('at least one can be applied, so there are no deadlocks', () => {
-    fc.assert(
+  test('at least one can be applied, so there are no deadlocks', async () => {
+    await fc.assert(
       fc.property(releases, now, (all, at) => {
         const stuck = all.filter((one) => !(one.isApplied && one.isHealthy));
         const free = stuck.filter((one) => judgeClusterWave(one.place, all, at).gate === 'open');
@@ -139,8 +139,8 @@ describe('For any set of Releases,', () => {
     );
   });
 
-  test('no Release waits for itself or for one that waits for it', () => {
-    fc.assert(
+  test('no Release waits for itself or for one that waits for it', async () => {
+    await fc.assert(
       fc.property(releases, now, (all, at) => {
         const waitsFor = new Map(
           all.map((one) => {
@@ -156,16 +156,16 @@ describe('For any set of Releases,', () => {
     );
   });
 
-  test('the decision does not depend on their order', () => {
-    fc.assert(
+  test('the decision does not depend on their order', async () => {
+    await fc.assert(
       fc.property(place, releases, now, (of, all, at) => {
         expect(judgeClusterWave(of, [...all].reverse(), at)).toEqual(judgeClusterWave(of, all, at));
       }),
     );
   });
 
-  test('another ready Release changes nothing, and another one that is not ready closes the gate', () => {
-    fc.assert(
+  test('another ready Release changes nothing, and another one that is not ready closes the gate', async () => {
+    await fc.assert(
       fc.property(place, releases, now, (of, all, at) => {
         fc.pre(of.wave > ORDER_MIN);
         const before = judgeClusterWave(of, all, at);
@@ -177,8 +177,8 @@ describe('For any set of Releases,', () => {
     );
   });
 
-  test('a wave only fails after its timeout', () => {
-    fc.assert(
+  test('a wave only fails after its timeout', async () => {
+    await fc.assert(
       fc.property(place, releases, now, (of, all, at) => {
         const verdict = judgeClusterWave(of, all, at);
         if (verdict.gate === 'open') return;

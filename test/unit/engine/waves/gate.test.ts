@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SYNC_STRATEGIES } from '../../../../api/annotations.ts';
 import { gateOf } from '../../../../engine/waves/gate.ts';
@@ -25,9 +25,9 @@ describe('The gate of a wave', () => {
     expect(gateOf(objects)).toEqual(gate);
   });
 
-  test('does not depend on the order of objects, and is never removed by another object', () => {
+  test('does not depend on the order of objects, and is never removed by another object', async () => {
     const object = fc.record({ strategy: fc.constantFrom(...SYNC_STRATEGIES), timeoutMs: fc.nat(1e6) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(object), object, (objects, other) => {
         const gate = gateOf(objects);
         expect(gateOf([...objects].reverse())).toEqual(gate);

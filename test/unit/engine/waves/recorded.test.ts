@@ -1,14 +1,14 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HEALTH_STATES } from '../../../../api/healthRules.ts';
 import { ofRecord, toRecord } from '../../../../engine/waves/health.ts';
 
 const RENDER = `sha256:${'0'.repeat(64)}`;
 
-test('The health of an object is unchanged after it is stored in an inventory', () => {
+test('The health of an object is unchanged after it is stored in an inventory', async () => {
   const time = fc.nat(4_000_000_000_000);
   const health = fc.record({ state: fc.constantFrom(...HEALTH_STATES), message: fc.string(), since: time });
-  fc.assert(
+  await fc.assert(
     fc.property(health, (known) => {
       expect(ofRecord(toRecord(known, RENDER))).toEqual(known);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HEALTH_STATES } from '../../../../api/healthRules.ts';
 import { type AppliedWave, judgeGate, type ObservedObject } from '../../../../engine/waves/gate.ts';
@@ -94,10 +94,10 @@ describe('The gate of a wave', () => {
     });
   });
 
-  test('is open if and only if all objects are Healthy, and its failure depends on the timeout', () => {
+  test('is open if and only if all objects are Healthy, and its failure depends on the timeout', async () => {
     const state = fc.option(fc.constantFrom(...HEALTH_STATES), { nil: undefined });
     const objects = fc.array(fc.record({ state, since: fc.nat(5000) }), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(objects, fc.boolean(), fc.nat(5000), fc.nat(5000), (sketches, wasOpen, limitMs, now) => {
         const previous = wave(...sketches.map(({ state: s, since }, i) => observed(`${i}`, s, { since })));
         const verdict = judgeGate({ limitMs }, previous, { wasOpen, now });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parsePlainYaml } from '../../../../kube/config/plainYaml.ts';
@@ -27,7 +27,7 @@ test('A kubeconfig as kubectl writes it is read without the library', () => {
   expect(parsePlainYaml(KUBECONFIG)).toStrictEqual(parse(KUBECONFIG));
 });
 
-test('Whatever is read without the library is what the library reads', () => {
+test('Whatever is read without the library is what the library reads', async () => {
   const words = [
     '',
     'a',
@@ -63,13 +63,12 @@ test('Whatever is read without the library is what the library reads', () => {
     )
     .map(([indent, ...parts]) => ' '.repeat(indent) + parts.join(''));
   const edit = fc.tuple(fc.nat(17), fc.nat(2), fc.array(line, { maxLength: 2 }));
-  const texts = fc
-    .sample(edit, { seed: SEED, numRuns: repeats({ short: 5_000, long: 50_000 }) })
-    .map(([at, removed, added]) =>
+  const texts = (await fc.sample(edit, { seed: SEED, numRuns: repeats({ short: 5_000, long: 50_000 }) })).map(
+    ([at, removed, added]) =>
       KUBECONFIG.split('\n')
         .toSpliced(at, removed, ...added)
         .join('\n'),
-    );
+  );
   const plain = [...new Set(texts)].filter((text) => parsePlainYaml(text) !== undefined);
   // How many are depends on the seed, and can be below 50.
   expect(plain.length).toBeGreaterThan(20);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bench } from './reflectorFixture.ts';
 
@@ -118,7 +118,7 @@ describe('Reflector.verify', () => {
       isSeen: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(step),
         fc.array(step.map((one) => ({ ...one, isSeen: true }))),
         async (before, after) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { refusal, stateOf } from '../reflectorServer.ts';
@@ -72,7 +72,7 @@ function identify({ metadata }: KubeObject): { uid: string; version: number } {
 describe('for any history of changes and faults', () => {
   it('the store matches the server in the end, and no uid is added or deleted twice ', async () => {
     await fc.assert(
-      fc.asyncProperty(steps, async (history) => {
+      fc.property(steps, async (history) => {
         const it = bench({ pageSize: 2 });
         const lives = new LifeCycles();
         it.reflector.addHandler(lives);

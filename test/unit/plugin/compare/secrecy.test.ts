@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyOf, keyString, type KubeObject } from '../../../../api/object.ts';
 import type { Pair } from '../../../../client/compare/mask.ts';
@@ -130,7 +130,7 @@ describe('in a Secret', () => {
   });
 });
 
-test('values of Secrets are hidden wherever the render uses them', () => {
+test('values of Secrets are hidden wherever the render uses them', async () => {
   const place = fc.constantFrom('data', 'spec', 'items', 'nested');
   const put = (at: string, text: string): KubeObject =>
     at === 'items'
@@ -146,7 +146,7 @@ test('values of Secrets are hidden wherever the render uses them', () => {
       : at === 'nested'
         ? map({}, { spec: { list: [['open', `x ${text}`]] } })
         : map(at === 'data' ? { k: text } : {}, at === 'spec' ? { spec: { k: `(${text})` } } : {});
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uuid(), fc.uuid(), place, place, (now, then, at, before) => {
       const rendered = put(at, now);
       const pair = masked({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import type { Paint } from '../../../../client/lines/text.ts';
@@ -58,9 +58,9 @@ describe('a table', () => {
     expect(table(COLUMNS, rows, { paint: plain, headers: false })).toEqual(['a; b   \ufffd[2J']);
   });
 
-  it('never has a line longer than the terminal', () => {
+  it('never has a line longer than the terminal', async () => {
     const row = fc.record({ name: fc.string({ minLength: 1 }), note: fc.string(), message: fc.string() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { minLength: 1 }), fc.integer({ min: 10, max: 100 }), (rows, width) => {
         const lines = table(COLUMNS, rows, { paint: plain, width });
         expect(lines).toHaveLength(rows.length + 1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cut, pad, printable, printableLines, textWidth, wrap } from '../../../../client/text/text.ts';
 
@@ -64,9 +64,9 @@ describe('wrap', () => {
     expect(wrap('tried    sha256:abc', 80, '  ')).toEqual(['  tried    sha256:abc']);
   });
 
-  it('never exceeds the width and never loses a character', () => {
+  it('never exceeds the width and never loses a character', async () => {
     const words = fc.array(fc.string({ unit: 'grapheme-ascii', maxLength: 120 }), { maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(words, fc.integer({ min: 30, max: 120 }), (parts, width) => {
         const text = parts.join(' ');
         const lines = wrap(text, width, '    ');

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { WorkQueue } from '../../../../runtime/queue/workQueue.ts';
 import { ManualClock } from '../time/manualClock.ts';
@@ -23,10 +23,10 @@ const steps = fc.array(
 describe('for any sequence of adds, delays and failures', () => {
   it('no key is handled twice at once, and each add leads to a successful run', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         steps,
         fc.integer({ min: 1, max: 4 }),
-        fc.infiniteStream(fc.nat(3)),
+        fc.iterator(fc.nat(3), { minLength: Infinity }),
         async (script, concurrency, draws) => {
           const clock = new ManualClock();
           const queue = new WorkQueue({

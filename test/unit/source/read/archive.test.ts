@@ -121,7 +121,7 @@ describe('An archive', { timeout: 30_000 }, () => {
   });
 
   test('is rejected before it is fully unpacked if it exceeds 64 MiB', async () => {
-    const bomb = gzipSync(Buffer.alloc(112 * MIB), { level: 1 });
+    const bomb = gzipSync(Buffer.concat([tarOf(FILES), Buffer.alloc(112 * MIB)]), { level: 1 });
     await expect(read(bomb)).rejects.toThrow('it unpacks to more than 64 MiB');
   });
 

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   bundleOf,
@@ -129,7 +129,7 @@ describe('over the years', () => {
   it('a webhook that starts after any time creates valid certificates', async () => {
     const first = await made();
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 0, max: 3_000 }), async (days) => {
+      fc.property(fc.integer({ min: 0, max: 3_000 }), async (days) => {
         const nowMs = START + days * DAY;
         let material = first;
         for (let count = 0; count < 5; count += 1) {

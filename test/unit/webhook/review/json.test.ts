@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isTooDeep } from '../../../../webhook/review/json.ts';
 
@@ -18,10 +18,10 @@ it.each([
   expect(told(text)).toBe(tooDeep);
 });
 
-it('isTooDeep counts the levels like JSON.parse', () => {
+it('isTooDeep counts the levels like JSON.parse', async () => {
   const depthOf = (value: unknown): number =>
     typeof value === 'object' && value !== null ? 1 + Math.max(0, ...Object.values(value).map(depthOf)) : 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.integer({ min: 250, max: 260 }), (value, around) => {
       const text = '['.repeat(around) + JSON.stringify(value) + ']'.repeat(around);
       expect(told(text)).toBe(depthOf(value) + around > 256);

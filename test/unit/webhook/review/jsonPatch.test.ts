@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { annotationPatch } from '../../../../webhook/review/jsonPatch.ts';
 
@@ -55,11 +55,11 @@ function patched(present: Record<string, string> | undefined, patch: ReturnType<
   return Object.fromEntries(annotations);
 }
 
-it('annotationPatch sets the wanted annotations, keeps the others, and is idempotent', () => {
+it('annotationPatch sets the wanted annotations, keeps the others, and is idempotent', async () => {
   const name = fc.constantFrom('a', 'b', 'x.io/a', 'x~0/b', '~1');
   const value = fc.constantFrom('', '1', '2');
   const present = fc.option(fc.dictionary(name, value), { nil: undefined });
-  fc.assert(
+  await fc.assert(
     fc.property(present, fc.dictionary(name, fc.option(value, { nil: undefined })), (before, wanted) => {
       const after = patched(before, annotationPatch(before, wanted));
       const expected = Object.entries({ ...before, ...wanted }).filter(([, one]) => one !== undefined);
