@@ -54,7 +54,7 @@ export interface Versions {
 }
 
 /** One line for each version, in the format of `kubectl version`. */
-export function versionLines(versions: Versions): string[] {
+function versionLines(versions: Versions): string[] {
   const { client, server, controllers } = versions;
   const lines = [`Client Version: v${client}`];
   if (server !== undefined)

@@ -138,13 +138,11 @@ export class Scratch {
 /** What a program wrote about its failure, on one line. */
 export function reasonOf(error: ProgramFailed, scratch: Scratch): string {
   const said = error.limit === undefined && error.stderr !== '' ? error.stderr : error.message;
-  return (
-    scratch
-      .shorten(said)
-      // kustomize begins with what is deprecated.
-      .replaceAll(/^# Warning: .*\n/gm, '')
-      .replace(/^Error: /i, '')
-      .replace(/\s*Use --debug flag to render out invalid YAML$/, '')
-      .replaceAll(/\s*\n\s*/g, ' ')
-  );
+  return scratch
+    .shorten(said)
+    // kustomize begins with what is deprecated.
+    .replaceAll(/^# Warning: .*\n/gm, '')
+    .replace(/^Error: /i, '')
+    .replace(/\s*Use --debug flag to render out invalid YAML$/, '')
+    .replaceAll(/\s*\n\s*/g, ' ');
 }

@@ -92,51 +92,44 @@ function dashboardTemplate(manifests: Manifests): string {
 /** The namespace is created by Helm. */
 function template({ access, programs, webhooks }: ReturnType<typeof installation>): string {
   const text = withPodValues(documents([...access, ...programs.map(withPlaces), ...webhooks]));
-  return (
-    text
-      // More entries of a list.
-      .replaceAll(/^( *)- MORE (\S+)$/gm, (_, space: string, value: string) =>
-        [`{{- with .Values.${value} }}`, `{{- toYaml . | nindent ${space.length} }}`, '{{- end }}'].join(
-          '\n',
-        ),
-      )
-      // A field that is left out if it is empty.
-      .replaceAll(/^( *)(\w+): OPTIONAL (\S+)$/gm, (_, space: string, field: string, value: string) =>
-        [
-          `{{- with .Values.${value} }}`,
-          `${space}${field}: {{- toYaml . | nindent ${space.length + 2} }}`,
-          '{{- end }}',
-        ].join('\n'),
-      )
-      .replaceAll(
-        /^( *)- LISTEN$/gm,
-        `{{- if ne (int .Values.webhook.port) ${DEFAULT_WEBHOOK_PORT} }}\n$1- --listen=:{{ .Values.webhook.port }}\n{{- end }}`,
-      )
-      .replaceAll(
-        /^( *)- OF-CONTROLLER (\w+)$/gm,
-        (_, space: string, name: string) =>
-          `{{- range .Values.controller.args }}{{ if regexMatch "${OF_CONTROLLER[name]?.source ?? ''}" . }}\n${space}- {{ . | quote }}\n{{- end }}{{ end }}`,
-      )
-      .replaceAll(
-        /^( *)- DASHBOARD-URL$/gm,
-        '{{- with (.Values.dashboard).url }}\n$1- --dashboard-url={{ . }}\n{{- end }}',
-      )
-      .replace(
-        /^ *- --default-service-account=.*$/m,
-        '{{- if not (regexMatch "(^| )--(act-as-controller|default-service-account)" (join " " .Values.controller.args)) }}\n$&\n{{- end }}',
-      )
-      .replace(`containerPort: ${DEFAULT_WEBHOOK_PORT}`, 'containerPort: {{ .Values.webhook.port }}')
-      .replaceAll(
-        /^ *imagePullPolicy: Never$/gm,
-        '{{- if hasPrefix "convoy:" .Values.image }}\n$&\n{{- end }}',
-      )
-      .replaceAll('replicas: REPLICAS', 'replicas: {{ .Values.replicas }}')
-      // It is the last webhook of the last object.
-      .replace(
-        new RegExp(`^ *- name: ${SYNC_WAVE_WEBHOOK}\\n[^]*`, 'm'),
-        '{{- if .Values.webhook.syncWave }}\n$&{{- end }}\n',
-      )
-  );
+  return text
+    // More entries of a list.
+    .replaceAll(/^( *)- MORE (\S+)$/gm, (_, space: string, value: string) =>
+      [`{{- with .Values.${value} }}`, `{{- toYaml . | nindent ${space.length} }}`, '{{- end }}'].join('\n'),
+    )
+    // A field that is left out if it is empty.
+    .replaceAll(/^( *)(\w+): OPTIONAL (\S+)$/gm, (_, space: string, field: string, value: string) =>
+      [
+        `{{- with .Values.${value} }}`,
+        `${space}${field}: {{- toYaml . | nindent ${space.length + 2} }}`,
+        '{{- end }}',
+      ].join('\n'),
+    )
+    .replaceAll(
+      /^( *)- LISTEN$/gm,
+      `{{- if ne (int .Values.webhook.port) ${DEFAULT_WEBHOOK_PORT} }}\n$1- --listen=:{{ .Values.webhook.port }}\n{{- end }}`,
+    )
+    .replaceAll(
+      /^( *)- OF-CONTROLLER (\w+)$/gm,
+      (_, space: string, name: string) =>
+        `{{- range .Values.controller.args }}{{ if regexMatch "${OF_CONTROLLER[name]?.source ?? ''}" . }}\n${space}- {{ . | quote }}\n{{- end }}{{ end }}`,
+    )
+    .replaceAll(
+      /^( *)- DASHBOARD-URL$/gm,
+      '{{- with (.Values.dashboard).url }}\n$1- --dashboard-url={{ . }}\n{{- end }}',
+    )
+    .replace(
+      /^ *- --default-service-account=.*$/m,
+      '{{- if not (regexMatch "(^| )--(act-as-controller|default-service-account)" (join " " .Values.controller.args)) }}\n$&\n{{- end }}',
+    )
+    .replace(`containerPort: ${DEFAULT_WEBHOOK_PORT}`, 'containerPort: {{ .Values.webhook.port }}')
+    .replaceAll(/^ *imagePullPolicy: Never$/gm, '{{- if hasPrefix "convoy:" .Values.image }}\n$&\n{{- end }}')
+    .replaceAll('replicas: REPLICAS', 'replicas: {{ .Values.replicas }}')
+    // It is the last webhook of the last object.
+    .replace(
+      new RegExp(`^ *- name: ${SYNC_WAVE_WEBHOOK}\\n[^]*`, 'm'),
+      '{{- if .Values.webhook.syncWave }}\n$&{{- end }}\n',
+    );
 }
 
 /** The controller mounts it if it exists. */

@@ -11,14 +11,12 @@ const APART_SECONDS = 1;
 
 /** When Convoy listed a type for all Releases, in seconds. */
 async function listsOf(resource: string): Promise<number[]> {
-  return (
-    (await audit.events())
-      .filter((event) => isByConvoy(event) && event.verb === 'list' && event.stage === 'ResponseComplete')
-      // Lists of one namespace belong to deletions, of which those of earlier test files may still run.
-      .filter(({ objectRef }) => objectRef?.resource === resource && objectRef.namespace === undefined)
-      .filter(({ requestURI }) => requestURI.includes('labelSelector'))
-      .map(({ requestReceivedTimestamp }) => secondsOf(requestReceivedTimestamp))
-  );
+  return (await audit.events())
+    .filter((event) => isByConvoy(event) && event.verb === 'list' && event.stage === 'ResponseComplete')
+    // Lists of one namespace belong to deletions, of which those of earlier test files may still run.
+    .filter(({ objectRef }) => objectRef?.resource === resource && objectRef.namespace === undefined)
+    .filter(({ requestURI }) => requestURI.includes('labelSelector'))
+    .map(({ requestReceivedTimestamp }) => secondsOf(requestReceivedTimestamp));
 }
 
 test('Each type is listed once in each interval to detect missed events, and nothing is written', async () => {

@@ -3,6 +3,7 @@ import { UnknownUser } from '../../../../kube/refusal.ts';
 import { ApiError } from '../../../../kube/transport/errors.ts';
 import { unreadable } from '../../../../source/read/unreadable.ts';
 import { type ReasonDoc, REASONS } from '../../../../api/conditions.ts';
+import type { Release } from '../../../../api/release.ts';
 import { remedyFactsOf, remedyFor } from '../../../../engine/summary/remedies.ts';
 import { summaryOf } from '../../../../engine/summary/listedState.ts';
 import { haltOf } from '../../../../controller/base/haltOf.ts';
@@ -45,12 +46,14 @@ it.each([
   ['was refused', { object: { apiVersion: 'v1', kind: 'ConfigMap' } }],
   ['is deleted', { uid: '1', object: { apiVersion: 'batch/v1', kind: 'Job', deleted: true } }],
 ])('No commands are announced for a hook that %s', (_, hook) => {
-  const hooks = [{ ...RELEASE, state: 'Failed', ...hook }] as never;
+  const hooks = [{ ...RELEASE, state: 'Failed', ...hook }] as unknown as NonNullable<
+    Parameters<typeof remedyFor>[1]['hooks']
+  >;
   expect(remedyFor('HookFailed', { ...RELEASE, hooks })[0]).toMatch(/^Fix the cause/);
 });
 
 it('A pin that cannot be loaded is not blamed on the source', () => {
-  const release = { metadata: RELEASE, spec: { pin: { history: 1 } } } as never;
+  const release = { metadata: RELEASE, spec: { pin: { history: 1 } } } as Release;
   expect(summaryOf(release, 'RenderFailed')).toBe('The pinned version cannot be loaded.');
   const remedy = remedyFor('RenderFailed', remedyFactsOf(release));
   expect(remedy).toContain('kubectl convoy release history podinfo -n apps');
@@ -58,7 +61,7 @@ it('A pin that cannot be loaded is not blamed on the source', () => {
 });
 
 it('A Release whose Cluster is unavailable is led to that Cluster', () => {
-  const release = { metadata: RELEASE, spec: { clusterRef: { name: 'prod' } } } as never;
+  const release = { metadata: RELEASE, spec: { clusterRef: { name: 'prod' } } } as Release;
   expect(remedyFor('ClusterUnavailable', remedyFactsOf(release))).toContain(
     'kubectl convoy cluster status prod -n apps',
   );
