@@ -2,9 +2,9 @@
 # What the image contains is defined in tools/image/content.ts. This file only runs that in a Debian.
 
 # A Debian 12 or 13 with Go, git and make.
-ARG GO_IMAGE=docker.io/library/golang:1.26-bookworm
-# It has Node 20 or later with npm in /usr/local. They only install the packages, which bring the Node of the image.
-ARG NODE_IMAGE=docker.io/library/node:22-bookworm-slim
+ARG GO_IMAGE=docker.io/library/golang:1.27-bookworm
+# It has Node 26 or later with npm in /usr/local. They only install the packages, which bring the Node of the image.
+ARG NODE_IMAGE=docker.io/library/node:26-bookworm-slim
 
 # Both run on the machine that builds. Nothing for the target is executed, so another architecture needs no emulator.
 FROM --platform=$BUILDPLATFORM ${NODE_IMAGE} AS node

@@ -1,4 +1,4 @@
-# Every recipe runs on the Node that node_modules brings; of the machine's own (20 or later) only npm makes use.
+# Every recipe runs on the Node that node_modules brings; of the machine's own (26 or later) only npm makes use.
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DELETE_ON_ERROR:

@@ -48,13 +48,6 @@ const ALSO = [
   'typescript/use-unknown-in-catch-callback-variable',
 ];
 
-/** The plugin runs on Node 20, and with `--local` so does the controller. */
-const TOO_NEW = {
-  selector:
-    'CallExpression[callee.property.name=/^(union|intersection|difference|symmetricDifference|isSubsetOf|isSupersetOf|isDisjointFrom|getOrInsert|fromAsync|toArray)$/]',
-  message: 'Node 20 lacks this method, and so does plugin/bundle/olderNode.ts.',
-};
-
 const RAW_POLICY = {
   selector:
     ':matches(MemberExpression[property.name=/^(sync|failure)Policy$/], ObjectPattern > Property[key.name=/^(sync|failure)Policy$/])',
@@ -71,7 +64,6 @@ export default defineConfig({
   ignorePatterns: ['node_modules', 'dist', '**/*.js', '**/*.cjs'],
   rules: {
     ...Object.fromEntries(ALSO.map((rule) => [rule, 'error'])),
-    'eslint-js/no-restricted-syntax': ['error', TOO_NEW],
     'typescript/no-confusing-void-expression': ['error', { ignoreArrowShorthand: true }],
     'typescript/restrict-plus-operands': [
       'error',
@@ -109,14 +101,14 @@ export default defineConfig({
           { object: 'crypto', property: 'randomUUID', message: PURE },
           { property: 'getRandomValues', message: PURE },
         ],
-        'eslint-js/no-restricted-syntax': ['error', TOO_NEW, CLOCK, RAW_POLICY],
+        'eslint-js/no-restricted-syntax': ['error', CLOCK, RAW_POLICY],
       },
     },
-    { files: ['controller/**'], rules: { 'eslint-js/no-restricted-syntax': ['error', TOO_NEW, RAW_POLICY] } },
+    { files: ['controller/**'], rules: { 'eslint-js/no-restricted-syntax': ['error', RAW_POLICY] } },
     {
       // These define, check or write the fields.
       files: ['api/**', 'engine/admission/**', 'engine/import/**', 'engine/objects/policy.ts'],
-      rules: { 'eslint-js/no-restricted-syntax': ['error', TOO_NEW, CLOCK] },
+      rules: { 'eslint-js/no-restricted-syntax': ['error', CLOCK] },
     },
     {
       files: ['test/**'],
@@ -134,7 +126,7 @@ export default defineConfig({
     {
       // Programs that people read in a terminal.
       files: ['test/**', 'tools/**'],
-      rules: { 'no-console': 'off', 'eslint-js/no-restricted-syntax': 'off' },
+      rules: { 'no-console': 'off' },
     },
   ],
 });

@@ -34,6 +34,8 @@ export class RenderUnreadable extends Error {
   }
 }
 
+const decompress = promisify(zstdDecompress);
+
 /** In bytes. A small render can unpack to any size. */
 const MAX_UNPACKED = 64 * 1024 * 1024;
 
@@ -52,8 +54,6 @@ export async function unpackRender(
   { renderRef, packed }: PackedRender,
   maxBytes = MAX_UNPACKED,
 ): Promise<StoredRender> {
-  // Promisified on each call, because on Node 20 the program installs this function only while it starts.
-  const decompress = promisify(zstdDecompress);
   const bytes = await decompress(packed, { maxOutputLength: maxBytes }).catch((error: unknown) => {
     const isTooLarge = error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE';
     throw corrupt(renderRef, error instanceof Error ? error.message : String(error), isTooLarge);

@@ -1,10 +1,6 @@
-import { setMaxListeners } from 'node:events';
 import { processIo } from './cli/io.ts';
 import { printProblem } from './cli/problemLines.ts';
 import { run } from './run.ts';
-
-// Node 20 warns if more than ten requests share a signal.
-setMaxListeners(0);
 
 const io = processIo();
 // An error in a callback or a timer reaches no command.

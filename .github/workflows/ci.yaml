@@ -17,14 +17,14 @@ jobs:
     timeout-minutes: 300
     # The tests get their servers and Chromium from Debian's packages, and run the image in kernel namespaces.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           # The oldest one that the plugin supports.
-          node-version: 20
+          node-version: 26
       - uses: actions/cache@v4
         with:
           path: ~/.cache/convoy
@@ -58,7 +58,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - uses: helm/kind-action@v1
         with:
           install_only: true

@@ -15,7 +15,7 @@ jobs:
       contents: read
     # The image is made of the packages of this Debian.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
     defaults:
       run:
         shell: bash
@@ -28,7 +28,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Check the tag, and name the image
         id: names

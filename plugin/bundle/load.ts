@@ -4,7 +4,6 @@ import type * as sea from 'node:sea';
 import { pathToFileURL } from 'node:url';
 import type * as zlib from 'node:zlib';
 import { CompileCache } from './compileCache.ts';
-import './olderNode.ts';
 
 /** Set by tools/plugin/chunks.ts. */
 declare const BUILD: string;
@@ -74,6 +73,5 @@ function unpacked(name: string): string {
 /** A single executable has the chunks as an asset: to read its whole file would take a second. */
 function embedded(): Buffer {
   if (__filename !== process.execPath) return readFileSync(__filename);
-  // Loaded only here, because the first versions of Node 20 do not have this module.
   return Buffer.from((ofNode('node:sea') as typeof sea).getRawAsset('chunks'));
 }

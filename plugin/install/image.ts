@@ -1,4 +1,4 @@
-import type * as sea from 'node:sea';
+import { getAsset, isSea } from 'node:sea';
 import { usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 
@@ -6,10 +6,7 @@ const SECRET_NAME = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](
 
 /** The image of a new installation: that of the release in an executable (tools/release/executable.ts), else that of `make image`. */
 export function defaultImage(): string {
-  // The first versions of Node 20 have neither this function nor this module, and are in no executable.
-  const { getBuiltinModule } = process as { getBuiltinModule?: (name: 'node:sea') => typeof sea };
-  const executable = getBuiltinModule?.('node:sea');
-  return executable?.isSea() === true ? executable.getAsset('image', 'utf8') : `convoy:${CLIENT_VERSION}`;
+  return isSea() ? getAsset('image', 'utf8') : `convoy:${CLIENT_VERSION}`;
 }
 
 /**

@@ -63,16 +63,12 @@ function usual(): NonNullable<typeof known> {
 }
 
 function ofNode(): string[] {
-  // The plugin also runs on Node 20, which cannot list the certificates of the system.
-  const { getCACertificates } = tls as Partial<typeof tls>;
-  if (getCACertificates === undefined)
-    return [...tls.rootCertificates, ...inFile(process.env['NODE_EXTRA_CA_CERTS'])];
   // On Linux, Node would read the files that `usual` reads and this one, and keep 4 MiB for them.
   const ofSystem =
     process.platform === 'linux'
       ? inFile(process.env['SSL_CERT_FILE'] ?? '/etc/ssl/cert.pem')
-      : getCACertificates('system');
-  return [...getCACertificates('default'), ...ofSystem];
+      : tls.getCACertificates('system');
+  return [...tls.getCACertificates('default'), ...ofSystem];
 }
 
 /** Other programs also go on without a file that is missing. */

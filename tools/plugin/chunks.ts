@@ -6,30 +6,15 @@ import { ALIASES } from '../bundle/aliases.ts';
 import { inAscii } from '../bundle/ascii.ts';
 
 const BUNDLE = join(import.meta.dirname, '..', '..', 'plugin', 'bundle');
-const TARGET = { platform: 'node', target: 'node20', minify: true } as const;
+const OLDEST_NODE = 26;
+const TARGET = { platform: 'node', target: `node${OLDEST_NODE}`, minify: true } as const;
+
+/** It runs before the loader, which an older Node must still be able to parse. */
+const NODE_CHECK =
+  `if(parseInt(process.versions.node)<${OLDEST_NODE}){` +
+  `console.error("error: kubectl-convoy needs Node ${OLDEST_NODE} or later, but this is Node "+process.versions.node);process.exit(1)}`;
 
 const QUICKLY = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
-
-/** Whatever uses a module of Node gets its polyfills, and other commands load neither. */
-function withPolyfills(module: string, file: string): Plugin {
-  const polyfills = join(BUNDLE, file);
-  return {
-    name: `older-${module}`,
-    setup(bundle) {
-      bundle.onResolve({ filter: new RegExp(`^(?:node:)?${module}$`) }, ({ importer, namespace }) =>
-        importer === polyfills || namespace === module
-          ? { path: `node:${module}`, external: true }
-          : { path: module, namespace: module },
-      );
-      bundle.onLoad({ filter: /.*/, namespace: module }, () => ({
-        contents: `require(${JSON.stringify(polyfills)}); module.exports = require('node:${module}');`,
-        resolveDir: import.meta.dirname,
-      }));
-    },
-  };
-}
-
-const POLYFILLS = [withPolyfills('zlib', 'olderZlib.ts'), withPolyfills('worker_threads', 'olderThreads.ts')];
 
 interface Additions {
   plugins?: Plugin[];
@@ -42,6 +27,7 @@ export async function programOf(entry: string, additions: Additions): Promise<st
   const chunks = await chunksOf(entry, additions);
   const { outputFiles } = await build({
     define: { BUILD: JSON.stringify(hash('sha256', chunks).slice(0, 16)) },
+    banner: { js: NODE_CHECK },
     stdin: {
       contents: `require('./load.ts').load('./${parse(entry).name}.js');`,
       resolveDir: BUNDLE,
@@ -60,7 +46,7 @@ async function chunksOf(entry: string, { apart = [], plugins = [] }: Additions):
   const { outputFiles, metafile } = await build({
     metafile: true,
     alias: ALIASES,
-    ...{ ...TARGET, entryPoints, entryNames: '[name]', plugins: [...plugins, ...POLYFILLS] },
+    ...{ ...TARGET, entryPoints, entryNames: '[name]', plugins },
     ...{ bundle: true, splitting: true, format: 'esm', outdir: '/', write: false, logLevel: 'warning' },
     define: { 'import.meta.url': 'bundleUrl' },
   });

@@ -1,5 +1,5 @@
 // The `prepare` script of package.json: builds the plugin for `npm pack`, and for an installation from a git URL or a folder.
-// It is JavaScript without dependencies, because it starts on the user's Node 20, in a clone that may have no packages.
+// It is JavaScript without dependencies, because it starts on the user's Node, in a clone that may have no packages.
 import { spawnSync } from 'node:child_process';
 import {
   existsSync,

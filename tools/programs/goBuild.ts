@@ -39,7 +39,7 @@ export async function goOutput(folder: string, args: readonly string[], linuxOn?
 }
 
 /**
- * Returns the Go version that builds the module in `folder`, such as `go1.26.8`.
+ * Returns the Go version that builds the module in `folder`, such as `go1.27.5`.
  * @throws if Go is missing, or too old and not allowed to download a newer toolchain
  */
 export async function goVersion(folder: string): Promise<string> {
@@ -51,7 +51,7 @@ export async function goVersion(folder: string): Promise<string> {
 function explainGoFailure(args: readonly string[], error: unknown): string {
   const { code, stderr } = error as { code?: unknown; stderr?: string };
   if (code === 'ENOENT') {
-    return 'Go is not on PATH. The control plane for tests is built from source: install Go 1.26 or later (https://go.dev/dl/), or name a cluster by CONVOY_TEST_KUBECONFIG';
+    return 'Go is not on PATH. The control plane for tests is built from source: install Go 1.27 or later (https://go.dev/dl/), or name a cluster by CONVOY_TEST_KUBECONFIG';
   }
   const said = stderr?.trim() ?? String(error);
   if (/requires go >= /.test(said)) {

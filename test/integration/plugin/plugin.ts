@@ -39,7 +39,7 @@ export interface Convoy {
   environment(): NodeJS.ProcessEnv;
 }
 
-/** The plugin runs on the Node of the machine, as it does for users: that may be older than the one of the project. */
+/** The plugin runs on the Node of the machine, as it does for users: that may be another version than the pinned one. */
 const NODE_FOLDER =
   (process.env['PATH'] ?? '')
     .split(delimiter)

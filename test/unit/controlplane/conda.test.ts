@@ -8,7 +8,7 @@ import { ensureBinariesWithConda } from '../../controlplane/conda.ts';
 
 /** Writes programs that contain the word `built`. */
 const GO = `case $1 in
-  env) echo go1.26.0 ;;
+  env) echo go1.27.0 ;;
   mod) echo '{"Dir": "'$FOLDER'"}' ;;
   build)
     while [ "$1" != -o ]; do shift; done

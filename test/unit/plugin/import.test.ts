@@ -630,7 +630,7 @@ test('A key in an env file may have a variable, or no value', async () => {
 });
 
 test.for([1, 300, 2000])('A Secret with a number as a key is not quoted in the error: %i', async (times) => {
-  const { stderr } = await renderedEnv(`A=${'secret'.repeat(times)}\n1=a\n`);
+  const { stderr } = await renderedEnv(`A=${'secret'.repeat(times)}\n1.5=a\n`);
   expect(stderr).not.toContain(btoa('secret'));
   expect(stderr).toMatch(times === 1 ? /Secret a-\w+ is not valid as JSON/ : /kustomize failed/);
 });

@@ -1,6 +1,6 @@
 module sops
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/getsops/sops/v3/cmd/sops
 

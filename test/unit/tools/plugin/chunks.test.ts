@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -42,4 +42,19 @@ test('A module that is apart runs when it is first used, and texts keep their li
     execFileSync(process.execPath, [program, ...args], { encoding: 'utf8', env: { HOME: folder } });
   expect(run()).toBe('started\n');
   expect(run('use')).toBe('started\nloaded\ntwo\nlines 9\n');
+});
+
+test('On an older Node, a program only says which version it needs', async () => {
+  const folder = await outsideFolder();
+  writeFileSync(join(folder, 'main.mjs'), 'console.log("started");');
+  const [older, program] = [join(folder, 'older.cjs'), join(folder, 'program.cjs')];
+  writeFileSync(older, 'Object.defineProperty(process.versions, "node", { value: "24.1.0" });');
+  writeFileSync(program, await programOf(join(folder, 'main.mjs'), {}));
+  expect(
+    spawnSync(process.execPath, ['--require', older, program], { encoding: 'utf8', env: { HOME: folder } }),
+  ).toMatchObject({
+    status: 1,
+    stdout: '',
+    stderr: 'error: kubectl-convoy needs Node 26 or later, but this is Node 24.1.0\n',
+  });
 });
