@@ -2,6 +2,7 @@
 import { CliProblem } from '../client/base/problem.ts';
 
 const inFile = (field: string): string => `put the Release into a file, with ${field}`;
+const ONE_SERVER = 'remove it. A login is only sent to the server of the repository';
 const LOGIN =
   'use --secret-ref SECRET. With --local, a login of `helm repo add` or `helm registry login` works too';
 const VERIFY = `${inFile('spec.source.chart.verify')} (docs/guides/signatures.md)`;
@@ -15,7 +16,8 @@ const INSTEAD: Readonly<Record<string, string>> = {
   'key-file': LOGIN,
   username: LOGIN,
   password: LOGIN,
-  'pass-credentials': 'remove it. A login is only sent to the server of the repository',
+  'pass-credentials': ONE_SERVER,
+  'pass-credentials-all': ONE_SERVER,
   'registry-config': 'set HELM_REGISTRY_CONFIG',
   'repository-config': 'set HELM_REPOSITORY_CONFIG',
   repo: 'use --chart URL/NAME',

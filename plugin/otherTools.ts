@@ -83,7 +83,8 @@ export const OTHER_SWITCHES: readonly string[] = [
   ...['install', 'i', 'debug', 'devel', 'generate-name', 'g', 'cleanup-on-fail'],
   ...['rollback-on-failure', 'server-side', 'force-conflicts', 'recursive', 'R'],
   ...['disable-openapi-validation', 'enable-dns', 'force-replace', 'hide-notes'],
-  ...['hide-secret', 'pass-credentials', 'plain-http', 'render-subchart-notes', 'reset-then-reuse-values'],
+  ...['hide-secret', 'pass-credentials', 'pass-credentials-all', 'plain-http'],
+  ...['render-subchart-notes', 'reset-then-reuse-values'],
   ...['skip-crds', 'skip-schema-validation', 'recreate-pods', 'kube-insecure-skip-tls-verify'],
   ...['keep-history', 'no-hooks', 'wait-for-jobs', 'with-source', 'verbose', 'grpc-web', 'core', 'insecure'],
 ];
