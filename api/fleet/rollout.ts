@@ -230,3 +230,6 @@ export const FLEET_ROLLOUT: KindDefinition = {
     column('Message', ofCondition('Ready', 'message'), 'Details of the state'),
   ],
 };
+
+/** The signal of a pause for which the Fleet of a set only waits for a Cluster. */
+export const OUTAGE = 'ClusterUnavailable';

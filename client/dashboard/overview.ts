@@ -2,7 +2,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { defined } from '../../engine/objects/value.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import { readyOf } from '../lines/setReady.ts';
+import { readyOf } from '../state/setReady.ts';
 import { type ListedState, type StateName, STATES } from '../../engine/summary/listedState.ts';
 import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import { rankReleases } from '../lines/clusterWaves.ts';

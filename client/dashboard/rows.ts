@@ -21,7 +21,7 @@ import { hasOwnRevisions } from '../../engine/source/place.ts';
 import { PINNED_BY, SUSPENDED_BY } from '../../api/annotations.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
 import { waitsForUser } from '../../engine/status/unpruned.ts';
-import { isRolledBack } from '../../engine/rollout/verdicts.ts';
+import { isRolledBack } from '../../engine/objects/verdicts.ts';
 
 const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */

@@ -3,7 +3,7 @@ import type { Release } from '../../api/release.ts';
 import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
 import { adviceFor, waysOut } from '../../engine/sets/waysOut.ts';
 import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
-import { readyOf } from '../lines/setReady.ts';
+import { readyOf } from '../state/setReady.ts';
 import { gridOf, originOf } from '../sets/read.ts';
 import { printable } from '../text/text.ts';
 import { generationOf, waitIn } from './fleetView.ts';

@@ -6,7 +6,7 @@ import { shortDigest } from '../text/text.ts';
 import { rollbackTarget } from '../../engine/rollout/rollout.ts';
 import { awaitsHealth } from '../../engine/summary/reasons.ts';
 import { policyOf, rollsBack } from '../../engine/objects/policy.ts';
-import { isRollbackAhead } from '../../engine/rollout/verdicts.ts';
+import { isRollbackAhead } from '../../engine/objects/verdicts.ts';
 
 /** Times are in milliseconds since the epoch. */
 export interface TimeLimit {

@@ -8,7 +8,7 @@ import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
 import { count, firstLines, sentence } from '../../api/text.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { ListedState, StateName } from '../../engine/summary/listedState.ts';
-import { readyOf } from '../lines/setReady.ts';
+import { readyOf } from './setReady.ts';
 import { listedStateIn, readinessOf } from './readiness.ts';
 import { printable } from '../text/text.ts';
 

@@ -12,7 +12,7 @@ import {
 import { ofRecord, waveHealth, waveProgress } from '../../engine/waves/health.ts';
 import { releaseCondition, readinessOf } from './readiness.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
-import { runsLastHealthy } from '../../engine/rollout/verdicts.ts';
+import { runsLastHealthy } from '../../engine/objects/verdicts.ts';
 
 /** The progress of a wave. Times are in milliseconds since the epoch. */
 export type WavePhase =

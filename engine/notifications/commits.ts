@@ -11,7 +11,7 @@ import { withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { isFailing, listedStateOf, summaryOf } from '../summary/listedState.ts';
 import { isCausedBy, isQueued } from '../summary/reasons.ts';
-import { runsLastHealthy } from '../rollout/verdicts.ts';
+import { runsLastHealthy } from '../objects/verdicts.ts';
 
 // The statuses of commits (docs/guides/git-hosts.md, "Statuses of commits").
 

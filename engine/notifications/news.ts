@@ -16,7 +16,7 @@ import {
 import { commitsOfRelease, wantsCommits } from './commits.ts';
 import { isQueued } from '../summary/reasons.ts';
 import { shellWord } from '../../api/text.ts';
-import { hasRolloutFailed } from '../rollout/verdicts.ts';
+import { hasRolloutFailed } from '../objects/verdicts.ts';
 
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 

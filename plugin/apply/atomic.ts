@@ -20,7 +20,7 @@ import { isUploadedValue, uploadNames } from './uploads.ts';
 import { versionName } from './versionName.ts';
 import { ATOMIC_REASON, hasSameInput } from './wanted.ts';
 import { isSameSpec, writeRelease } from './write.ts';
-import { isRolledBack } from '../../engine/rollout/verdicts.ts';
+import { isRolledBack } from '../../engine/objects/verdicts.ts';
 
 /** What a Release needs. `Wait`: the controller is taking the version back, and only a command can bring another one. */
 type Step = 'Nothing' | 'Wait' | 'Suspend' | { pin: string };

@@ -12,7 +12,7 @@ import { type Cause, causeIn } from './causes.ts';
 import type { RolloutView } from './progress.ts';
 import { versionName, withVersionNames } from './versionName.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
-import { isRolledBack, hasRolloutFailed, runsLastHealthy } from '../../engine/rollout/verdicts.ts';
+import { isRolledBack, hasRolloutFailed, runsLastHealthy } from '../../engine/objects/verdicts.ts';
 
 export interface Failure {
   what: string;

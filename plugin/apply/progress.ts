@@ -11,7 +11,7 @@ import { type Cause, causeIn } from './causes.ts';
 import { versionName, withVersionNames } from './versionName.ts';
 import { failsCommand } from '../../engine/summary/reasons.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
-import { isRolledBack } from '../../engine/rollout/verdicts.ts';
+import { isRolledBack } from '../../engine/objects/verdicts.ts';
 
 /** Until then, a log leaves out the states that a quick rollout only passes through (ms). */
 const QUIET_MS = 5_000;

@@ -17,7 +17,7 @@ import type { Flags } from '../cli/flags.ts';
 import { lastingDeadline } from './settings.ts';
 import { failsCommand, needsForce } from '../../engine/summary/reasons.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
-import { hasRolloutFailed } from '../../engine/rollout/verdicts.ts';
+import { hasRolloutFailed } from '../../engine/objects/verdicts.ts';
 
 /** What the command knows about the source as it is now. */
 interface KnownInput {

@@ -37,7 +37,7 @@ import {
 import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { VALUE_FIELDS, valuesOfVersion, versionBehindSpec } from '../../engine/status/versionValues.ts';
-import { isRolledBack } from '../../engine/rollout/verdicts.ts';
+import { isRolledBack } from '../../engine/objects/verdicts.ts';
 
 export type Helm = NonNullable<Content['helm']>;
 type SetField = (typeof SET_FIELDS)[number];

@@ -7,7 +7,7 @@ import { readinessOf } from '../../client/state/readiness.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { field, headline, joinSections, type Page, paragraph, section } from '../../client/lines/page.ts';
 import { type Cell, type Column, table, listTable } from '../page/table.ts';
-import { readyOf } from '../../client/lines/setReady.ts';
+import { readyOf } from '../../client/state/setReady.ts';
 import { culpritsOf, stateOfSet } from '../../client/state/states.ts';
 import { STATES } from '../../engine/summary/listedState.ts';
 

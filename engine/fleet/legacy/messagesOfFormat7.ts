@@ -1,7 +1,7 @@
 // Before format 8, only a message said these things (docs/operation/compatibility.md, "Stored data").
 import type { FleetStatus } from '../../../api/fleet/fleet.ts';
 import { conditionOf } from '../../status/conditions.ts';
-import { OUTAGE } from '../state/outage.ts';
+import { OUTAGE } from '../../../api/fleet/rollout.ts';
 
 export function pauseIn(message: string): { by: 'Operator' | 'Gate'; signal?: string } {
   if (message.toLowerCase().startsWith('paused by')) return { by: 'Operator' };

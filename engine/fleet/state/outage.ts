@@ -1,5 +1,4 @@
-/** The signal of a pause for which the Fleet of a set only waits for a Cluster. */
-export const OUTAGE = 'ClusterUnavailable';
+import { OUTAGE } from '../../../api/fleet/rollout.ts';
 
 /** Whether a pause ends by itself. */
 export function isOutage(pause: { by?: string; signal?: string } | undefined): boolean {

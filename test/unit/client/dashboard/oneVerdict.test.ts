@@ -1,11 +1,10 @@
 // For drawn states, the page and the command name the same state, cause and revision.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SET_ELEMENT, SET_LABEL } from '../../../../api/annotations.ts';
 import { REASONS, SET_REASONS } from '../../../../api/conditions.ts';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../../api/fleet/rollout.ts';
-import type { Release } from '../../../../api/release.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { fleetView } from '../../../../client/dashboard/fleetView.ts';
 import { fleetRow, releaseRow } from '../../../../client/dashboard/rows.ts';
@@ -60,7 +59,7 @@ const releases = fc
     return {
       ...drawn,
       metadata: { ...drawn.metadata, labels, annotations: { [SET_ELEMENT]: '"web" "prod"' } },
-    } as Release;
+    };
   });
 
 const sets = fc
@@ -119,8 +118,8 @@ const fleets = fc
     return { fleet, rollout, rollouts: [rollout], members: [] };
   });
 
-test('A Release', () => {
-  fc.assert(
+test('A Release', async () => {
+  await fc.assert(
     fc.property(releases, sets, oneOf('Healthy', 'Progressing', 'Degraded'), (drawn, set, state) => {
       const inventory = [entry({ health: health(state, { message: 'the cause in the object' }) })];
       const listed = statesBeside([set])(drawn);
@@ -146,8 +145,8 @@ const FLEET_WORDS: Record<string, RegExp> = {
   Stopped: /has stopped/,
 };
 
-test('A Fleet', () => {
-  fc.assert(
+test('A Fleet', async () => {
+  await fc.assert(
     fc.property(fleets, (state) => {
       const facts = {
         lacks: undefined,
@@ -168,8 +167,8 @@ test('A Fleet', () => {
   );
 });
 
-test('A set', () => {
-  fc.assert(
+test('A set', async () => {
+  await fc.assert(
     fc.property(sets, releases, fleets, (set, member, { fleet, rollout }) => {
       const watched = { fleetOf: () => [fleet, rollout] };
       const members = { releases: [member], details: { of: () => ({ pods: [] }) }, lacks: undefined };

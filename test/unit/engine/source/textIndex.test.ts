@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TextIndex } from '../../../../engine/source/textIndex.ts';
 import { SEED } from '../../../support/size.ts';
@@ -6,8 +6,8 @@ import { SEED } from '../../../support/size.ts';
 const textOf = (minLength: number, maxLength: number) =>
   fc.string({ unit: fc.constantFrom('a', 'b', 'é'), minLength, maxLength });
 
-test('It finds what a search for each text finds, and the longest beginning at each place', () => {
-  fc.assert(
+test('It finds what a search for each text finds, and the longest beginning at each place', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(textOf(1, 8)), textOf(0, 40), (texts, text) => {
       const wanted = Array.from(text, (_, start) => {
         const rest = text.slice(start);

@@ -4,7 +4,7 @@ import { FLEET_CHECKPOINT } from '../../../../api/annotations.ts';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import { stoppedBefore } from '../../../../engine/fleet/state/checkpoint.ts';
 import { isOutage } from '../../../../engine/fleet/state/outage.ts';
-import { isRollbackAhead } from '../../../../engine/rollout/verdicts.ts';
+import { isRollbackAhead } from '../../../../engine/objects/verdicts.ts';
 import { withVerdicts } from '../../../../engine/status/legacy/statusOfFormat7.ts';
 import { failedJobOf } from '../../../../engine/summary/failedJob.ts';
 import { before, condition, digest, release } from '../../plugin/release.ts';

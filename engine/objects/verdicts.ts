@@ -1,7 +1,6 @@
 // What has become of the version of a Release. Commands, pages and notifications take these answers from here.
 import type { Release, ReleaseStatus } from '../../api/release.ts';
-import { policyOf } from '../objects/policy.ts';
-import { conditionOf } from '../status/conditions.ts';
+import { policyOf } from './policy.ts';
 
 /** Whether its rollback has begun. With a pin, a person has chosen what runs. */
 export function isRolledBack({ spec, status = {} }: Release): boolean {
@@ -12,7 +11,7 @@ export function isRolledBack({ spec, status = {} }: Release): boolean {
 
 /** Whether a rollback has applied all objects of the last healthy render. */
 export function runsLastHealthy({ conditions }: ReleaseStatus = {}): boolean {
-  return conditionOf(conditions, 'Applied')?.reason === 'RolledBack';
+  return conditions?.find(({ type }) => type === 'Applied')?.reason === 'RolledBack';
 }
 
 /** Whether its rollout has failed, with or without a rollback. */
