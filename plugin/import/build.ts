@@ -15,7 +15,7 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { remoteBaseOf } from '../../engine/source/remoteBase.ts';
 import { unlessFileError } from '../../runtime/files/errors.ts';
-import { kustomize } from '../../source/kustomize/build.ts';
+import { builtText } from '../../source/kustomize/build.ts';
 import { findProgram, missingProgram } from '../../source/programs/find.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
 import { kustomizationAt } from '../offline/manifests.ts';
@@ -75,7 +75,7 @@ export async function builtAt(root: string, content: Content, variables?: Variab
     ({ files } = found);
     built.files = found.used.map(realPathOf);
     if (program === undefined) throw missingProgram('kustomize');
-    const texts = await kustomize(
+    const output = await builtText(
       { source: { files, archives: [] }, content: { ...content, path: found.path }, bases: [] },
       {
         program,
@@ -85,13 +85,12 @@ export async function builtAt(root: string, content: Content, variables?: Variab
         signal: new AbortController().signal,
       },
     );
-    for (const text of texts)
-      filledIn(text, variables ?? { values: new Map(), areAll: false }, built.needed, ['Flux']);
+    filledIn(output, variables ?? { values: new Map(), areAll: false }, built.needed, ['Flux']);
     return {
       ...built,
-      filled: new Map(variables && texts.flatMap((text) => usesIn(text, variables, content))),
+      filled: new Map(variables && usesIn(output, variables, content)),
       objects: objectsIn(
-        texts.map((text) => (variables === undefined ? text : filledIn(text, variables, built.unknown))),
+        [variables === undefined ? output : filledIn(output, variables, built.unknown)],
         built.unreadable,
       ),
     };

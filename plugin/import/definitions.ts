@@ -47,6 +47,7 @@ export class Definitions {
   /** The tracked files with objects of either tool; only for an export. */
   readonly #tracked: Build;
   readonly #texts = new Map<string, string>();
+  readonly #realFiles = new Map<Build, string[]>();
   readonly #indexes = new Map<Build, ByName>();
   readonly #objects = new Map<string, KubeObject[]>();
 
@@ -104,7 +105,7 @@ export class Definitions {
   }
 
   #inBuild(object: KubeObject, build: Build): Definition {
-    const files = build.files.map(realPathOf);
+    const files = this.#realFiles.getOrInsertComputed(build, () => build.files.map(realPathOf));
     if (build.isChart === true) return { object, files, computedBy: build };
     const namesakes = this.#namesakes(object, build);
     const whole = namesakes.filter((one) => saysTheSame(one.object['spec'], object['spec']));

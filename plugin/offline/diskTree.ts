@@ -1,5 +1,4 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import { brokenLink, emptySubmodule, type Gap, submodulePathsIn } from '../../engine/source/gaps.ts';
 import { withFoldersAbove } from '../../engine/source/paths.ts';
@@ -9,7 +8,9 @@ import { unlessFileError } from '../../runtime/files/errors.ts';
 
 /** The files below a folder of this machine, as a source. @param skipped names of folders that are not listed */
 export function diskTree(root: string, skipped: readonly string[] = ['.git']): SourceTree {
-  const kindOf: Storage['kindOf'] = (path) => kindAt(join(root, path));
+  const kinds = new Map<string, ReturnType<typeof kindAt>>();
+  const kindOf: Storage['kindOf'] = (path) => kinds.getOrInsertComputed(path, () => kindAt(join(root, path)));
+  const gaps = new Map<string, Gap | undefined>();
   const gapOf = (path: string, kind: ReturnType<typeof kindOf>): Gap | undefined => {
     if (kind === 'folder') return isEmptySubmodule(resolve(root, path)) ? emptySubmodule(path) : undefined;
     const target = kind === undefined ? unlessFileError(() => readlinkSync(join(root, path))) : undefined;
@@ -17,7 +18,7 @@ export function diskTree(root: string, skipped: readonly string[] = ['.git']): S
   };
   /** @param open the real paths of the folders above, which a link may lead back to */
   const walk = (folder: string, open: readonly string[]): (string | Gap)[] => {
-    const real = realpathSync(join(root, folder));
+    const real = realpathSync.native(join(root, folder));
     if (open.includes(real)) return [];
     return readdirSync(real).flatMap((name) => {
       const path = posix.join(folder, name);
@@ -29,12 +30,15 @@ export function diskTree(root: string, skipped: readonly string[] = ['.git']): S
   return new SourceTree({
     kindOf,
     realPath: (path) =>
-      unlessFileError(() => posix.normalize(relative(realpathSync(root), realpathSync(join(root, path))))) ??
-      path,
+      unlessFileError(() =>
+        posix.normalize(relative(realpathSync.native(root), realpathSync.native(join(root, path)))),
+      ) ?? path,
     gapAt: (path) =>
       kindOf(path) === 'file'
         ? undefined
-        : withFoldersAbove(path).flatMap((one) => gapOf(one, kindOf(one)) ?? [])[0],
+        : withFoldersAbove(path).flatMap(
+            (one) => gaps.getOrInsertComputed(one, () => gapOf(one, kindOf(one))) ?? [],
+          )[0],
     list: (folder) => {
       const found = kindOf(folder) === 'folder' ? walk(folder, []) : [];
       return {
@@ -42,14 +46,14 @@ export function diskTree(root: string, skipped: readonly string[] = ['.git']): S
         gaps: found.filter((one) => typeof one !== 'string'),
       };
     },
-    load: async (paths) => {
+    load: (paths) => {
       const files = [];
       const limits = new ReadLimits();
       for (const path of paths.filter((one) => kindOf(one) === 'file')) {
         limits.spend(statSync(join(root, path)).size, path);
-        files.push({ path, content: await readFile(join(root, path)) });
+        files.push({ path, content: readFileSync(join(root, path)) });
       }
-      return files;
+      return Promise.resolve(files);
     },
   });
 }
@@ -60,7 +64,7 @@ export function isA(kind: 'file' | 'folder', path: string): boolean {
 }
 
 function kindAt(path: string): 'file' | 'folder' | undefined {
-  const found = unlessFileError(() => statSync(path));
+  const found = unlessFileError(() => statSync(path, { throwIfNoEntry: false }));
   return found?.isDirectory() === true ? 'folder' : found?.isFile() === true ? 'file' : undefined;
 }
 

@@ -40,15 +40,19 @@ export async function missingBases({ source, content, bases }: KustomizeStep): P
 
 /** Builds the kustomization at `content.path`. @throws RenderError, SourceError */
 export async function kustomize(step: KustomizeStep, call: KustomizeCall): Promise<TextFile[]> {
-  const output = await built(step, call);
+  const output = await builtText(step, call);
   const warnings = await idlePatches(
     step.content,
-    async (content) => (await built({ ...step, content }, call)).text,
+    async (content) => (await builtText({ ...step, content }, call)).text,
   );
   return [{ ...output, ...(warnings.length > 0 && { warnings }) }];
 }
 
-async function built({ source, content, bases }: KustomizeStep, call: KustomizeCall): Promise<TextFile> {
+/** Without the warnings, which take a second build. @throws RenderError, SourceError */
+export async function builtText(
+  { source, content, bases }: KustomizeStep,
+  call: KustomizeCall,
+): Promise<TextFile> {
   const { decryption, prepare } = call;
   const { path = '.' } = content;
   const stage = await Stage.of(await treeOf(source), { content, bases, prepare });

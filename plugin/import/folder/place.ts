@@ -40,7 +40,7 @@ export function folderAt(given: string): Folder {
 
 /** @param path need not exist */
 export function real(path: string): string {
-  return existsSync(path) ? realpathSync(path) : join(real(dirname(path)), basename(path));
+  return existsSync(path) ? realpathSync.native(path) : join(real(dirname(path)), basename(path));
 }
 
 /** With slashes. @returns undefined if the path is not below the folder, and empty for the folder itself */
