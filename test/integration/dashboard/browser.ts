@@ -99,5 +99,6 @@ export async function dialogOf(page: Page, label: RegExp) {
   await button.waitFor({ state: 'attached' });
   if (!(await button.isVisible())) await page.getByText('More', { exact: true }).click();
   await button.click();
+  await page.getByRole('dialog').waitFor();
   return page.getByRole('dialog');
 }

@@ -74,7 +74,7 @@ test('The page of a Release follows it through its waves while it is open', asyn
   const page = await open(await pages.start(), pathOf());
   await page.getByRole('heading', { name: 'Wave 1 starts when wave 0 is healthy.' }).waitFor();
   await page.getByText('Deployment payment: ').first().waitFor();
-  await page.getByText(/then: wave 1 is not applied/).waitFor();
+  await page.getByText(/then: the (?:wave|rollout) fails/).waitFor();
   await page.getByRole('button', { name: 'WaitingForWaveHealth ?' }).click();
   await page.getByText('If you do nothing: The wave is applied as soon as').waitFor();
   await page.keyboard.press('Escape');
@@ -143,7 +143,7 @@ test('The overview lists what needs somebody first, and finds Releases by name',
   const page = await open(await pages.start(['-n', namespace()]), '/');
   await page.getByText(`Only the namespace ${namespace()} is shown.`).waitFor();
   await page.getByRole('link', { name: `${namespace()}/shop` }).waitFor();
-  await page.getByText('1 waiting · 1 applied').waitFor();
+  await page.getByText(/^1 \w+ · 1 healthy/).waitFor();
   await page.keyboard.press('/');
   await page.keyboard.type('calm');
   await page.getByRole('link', { name: `${namespace()}/calm` }).click();

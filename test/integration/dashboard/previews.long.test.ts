@@ -67,7 +67,7 @@ test('Each action on a Release changes the objects that its dialog lists', async
   const page = await open(`/releases/${releases.namespace}/${NAME}`);
   const check = async (label: RegExp, wanted: string[], ended: () => Promise<unknown>) => {
     const dialog = await dialogOf(page, label);
-    await dialog.getByText('Comparing with the cluster').waitFor({ state: 'detached' });
+    if (wanted.length > 0) await dialog.getByText(/^Changes \d/).waitFor();
     const listed = [...(await dialog.innerText()).matchAll(/ConfigMap (\w+)/g)]
       .map(([, name]) => name)
       .sort();
@@ -118,7 +118,7 @@ test('Each action on a set changes the Releases that its dialog lists', async ()
   const check = async (label: RegExp, wanted: string[], ended: () => Promise<unknown>) => {
     await page.reload();
     const dialog = await dialogOf(page, label);
-    await dialog.getByText('Reading which Releases change').waitFor({ state: 'detached' });
+    await dialog.getByRole('region', { name: 'Releases' }).waitFor();
     const listed = (await dialog.locator('dd').allInnerTexts()).map((line) => line.split(':')[0]).sort();
     expect([listed, await changedBy(dialog, ended)], label.source).toEqual([wanted, wanted]);
   };

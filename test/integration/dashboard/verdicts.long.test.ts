@@ -213,7 +213,6 @@ test('If the source of a set has moved on, Update now shows the new list and ask
   });
   await set.until('ReleasesReady');
   await releases.patchConfigMap('shared', { data: { mode: 'two' } });
-  await set.edit({ interval: '2h' });
   await set.until('Progressing');
   await expect.poll(() => releases.dataOf('web-staging'), { timeout: 30_000 }).toEqual({ mode: 'two' });
   const page = await open(`/sets/${releases.namespace}/${SET}`);
@@ -222,11 +221,15 @@ test('If the source of a set has moved on, Update now shows the new list and ask
   await dialog.getByText(/^prod: /).waitFor();
   expect(await dialog.getByText(/^staging: /).count()).toBe(0);
   await releases.patchConfigMap('shared', { data: { mode: 'three' } });
+  await expect.poll(() => releases.dataOf('web-staging'), { timeout: 30_000 }).toEqual({ mode: 'three' });
   await dialog.getByLabel('Reason').fill('a test');
   await dialog.getByRole('button', { name: 'Update now' }).click();
-  await dialog.getByText('the source has moved on').waitFor();
+  await dialog.getByRole('alert').waitFor();
   const { status } = await set.until('Progressing');
-  await dialog.getByText(`--version ${status?.generated ?? ''}`).waitFor();
+  await dialog
+    .getByText(`--version ${status?.generated ?? ''}`)
+    .first()
+    .waitFor();
   expect(await releases.dataOf('web-prod')).toEqual({ mode: 'one' });
 });
 

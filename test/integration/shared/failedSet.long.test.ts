@@ -152,6 +152,8 @@ test('The dialog of an approval lists each application, also for a person who ma
   const repository = await Repository.create();
   await installSet(repository, { approval: 'Required' });
   await repository.commit(filesOf('2'));
+  await kubectl('create role approver --verb=approve --resource=fleets.core.convoy.kumodo.io');
+  await kubectl(`create rolebinding approver --role=approver --group=${releases.namespace}`);
   const { page } = await openAs('*.core.convoy.kumodo.io', `/fleets/${releases.namespace}/apps`);
   await page.getByRole('button', { name: 'Approve' }).click();
   const dialog = page.getByRole('dialog');

@@ -47,7 +47,7 @@ async function expectTeamsApart(
 ): Promise<Page> {
   const path = `/releases/${shop.namespace}/app`;
   const ofBank = await logIn('bank');
-  await expectShown(ofBank, '1 applied');
+  await expectShown(ofBank, '1 healthy');
   expect(await ofBank.content()).toContain(bank);
   expect(await ofBank.content()).not.toContain(shop.namespace);
   await ofBank.goto(new URL(path, ofBank.url()).href);

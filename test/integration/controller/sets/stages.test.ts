@@ -110,11 +110,12 @@ test('In a terminal, expedite asks before it skips staging', async () => {
       ['fleet', 'expedite', SET, '--skip-canary', '--reason', 'a test', '-n', releases.namespace],
       io,
     );
-    return [code, /- prod: [^]*\[y\/N\]/.test(written.stderr)];
+    return [code, written.stderr];
   };
+  const asked: unknown = expect.stringMatching(/- prod: [^]*\[y\/N\]/);
   await edit('two');
-  expect([await answering('n\n'), await releases.dataOf('web-prod')]).toEqual([[1, true], { mode: 'one' }]);
+  expect([await answering('n\n'), await releases.dataOf('web-prod')]).toEqual([[1, asked], { mode: 'one' }]);
   await edit('three');
-  expect(await answering('y\n')).toEqual([0, true]);
+  expect(await answering('y\n')).toEqual([0, asked]);
   await expect.poll(() => releases.dataOf('web-prod'), { timeout: 30_000 }).toEqual({ mode: 'three' });
 });
