@@ -143,6 +143,9 @@ bench-chart: build kubernetes tools #- charts of 500 and 5,000 objects beside he
 bench-local: build kubernetes tools #- apply --local beside helm upgrade --install --wait: the chart of helm create, also beside 2,000 Releases, and 500 objects
 	@node test/bench/applyLocal.ts
 
+bench-growth: build kubernetes tools #- each command, the webhook and the controller on inputs of many shapes, and on ten times as much (BENCH_ONLY=secrets,set)
+	@node test/bench/growth.ts
+
 bench-prune: build kubernetes #- 200 Releases on one repository: the requests of a commit, and the time of a prune
 	@node test/bench/prune.ts
 

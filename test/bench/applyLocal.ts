@@ -15,7 +15,7 @@ import { API_VERSION } from '../../api/group.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { ApiAccess, ApiObject } from '../controlplane/apiAccess.ts';
 
-const BARS = { small: 1.5, large: 0.7, crowded: 1.2 };
+const BARS = { small: 1, large: 0.5, crowded: 1.2 };
 const OBJECTS = Number(process.env['BENCH_OBJECTS'] ?? 500);
 const OTHERS = Number(process.env['BENCH_RELEASES'] ?? 2_000);
 const ROUNDS = Number(process.env['BENCH_ROUNDS'] ?? 7);

@@ -25,7 +25,7 @@ data:
 {{ end }}`;
 
 await bench(() =>
-  onInstallation(1, async (installation) => {
+  onInstallation({}, async (installation) => {
     const chart = join(installation.folder, 'settings.tgz');
     await writeFile(chart, chartArchive(TEMPLATE));
     const offline = await offlinePlan(installation);

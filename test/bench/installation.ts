@@ -35,12 +35,11 @@ export interface Installation {
 }
 
 export async function onInstallation<T>(
-  shards: number,
+  { shards = 1, kwok = false, flags = [] }: { shards?: number; kwok?: boolean; flags?: readonly string[] },
   measure: (installation: Installation) => Promise<T>,
-  flags: readonly string[] = [],
 ): Promise<T> {
   process.env['PATH'] = `${await ensurePrograms('render', say)}${delimiter}${process.env['PATH'] ?? ''}`;
-  return await onCluster({ kwok: false, say }, async (cluster) => {
+  return await onCluster({ kwok, say }, async (cluster) => {
     const folder = await mkdtemp(join(tmpdir(), 'convoy-bench-'));
     const admission = new Admission(cluster, () => '');
     const controllers: ControllerProcess[] = [];

@@ -6,7 +6,7 @@ const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 100);
 const BARS = { install: 0.5, upgrade: 0.33 };
 
 await bench(() =>
-  onInstallation(1, async (installation) => {
+  onInstallation({}, async (installation) => {
     const costs = await sideBySide(installation, await smallCharts(installation, RELEASES));
     const [install, upgrade] = [timesHelm(costs, 'install'), timesHelm(costs, 'upgrade')];
     report({

@@ -24,7 +24,7 @@ data: {text: {{ repeat 100 "setting" }}}
 
 /** Releases in manual mode are rendered and compared with the cluster, but not applied: real charts would collide. */
 await bench(() =>
-  onInstallation(1, async ({ cluster, folder, controllers, grant }) => {
+  onInstallation({}, async ({ cluster, folder, controllers, grant }) => {
     const own = join(folder, 'large.tgz');
     await writeFile(own, chartArchive(TEMPLATE));
     const charts = process.env['BENCH_CHARTS']?.split(',') ?? [own];

@@ -21,7 +21,7 @@ interface Installed {
 }
 
 await bench(async () => {
-  const [few, one] = await onInstallation(1, async (installation) => {
+  const [few, one] = await onInstallation({}, async (installation) => {
     const course = await smallCharts(installation, RELEASES);
     const tenth = await workloadOf(installation, { ...course, releases: RELEASES / 10 });
     return [
@@ -29,7 +29,7 @@ await bench(async () => {
       await installed(installation, await workloadOf(installation, course)),
     ];
   });
-  const [three, recoverySeconds] = await onInstallation(3, async (installation) => {
+  const [three, recoverySeconds] = await onInstallation({ shards: 3 }, async (installation) => {
     const workload = await workloadOf(installation, await smallCharts(installation, RELEASES));
     return [await installed(installation, workload), await recovery(installation, workload)] as const;
   });

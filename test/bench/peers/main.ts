@@ -68,7 +68,10 @@ await bench(async () => {
   const costs = new Map<string, Costs>();
   for (const [run, start] of Object.entries(ENTRANTS))
     if (only?.includes(run) !== false)
-      costs.set(run, await onInstallation(1, (on) => measure(on, run, start), ['--allow-loopback-sources']));
+      costs.set(
+        run,
+        await onInstallation({ flags: ['--allow-loopback-sources'] }, (on) => measure(on, run, start)),
+      );
   const [tunedFlux, tunedArgo] = ['tuned-flux', 'tuned-argo'].map((run) =>
     ratiosOf(costs.get('convoy'), costs.get(run)),
   );
