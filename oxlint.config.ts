@@ -104,7 +104,20 @@ export default defineConfig({
         'eslint-js/no-restricted-syntax': ['error', CLOCK, RAW_POLICY],
       },
     },
-    { files: ['controller/**'], rules: { 'eslint-js/no-restricted-syntax': ['error', RAW_POLICY] } },
+    {
+      files: ['controller/**', 'client/**', 'plugin/**'],
+      rules: { 'eslint-js/no-restricted-syntax': ['error', RAW_POLICY] },
+    },
+    {
+      // These write the fields, or read that of a webhook.
+      files: [
+        'plugin/apply/{print,settings}.ts',
+        'plugin/import/folder/root.ts',
+        'plugin/install/fromGit.ts',
+        'plugin/doctor/webhookChecks.ts',
+      ],
+      rules: { 'eslint-js/no-restricted-syntax': 'off' },
+    },
     {
       // These define, check or write the fields.
       files: ['api/**', 'engine/admission/**', 'engine/import/**', 'engine/objects/policy.ts'],

@@ -8,7 +8,7 @@ import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/
 import type { TargetCluster } from '../cluster/cluster.ts';
 import { type Inventory, redundantEntries } from '../stored/inventory.ts';
 import { type LiveObject, LiveObjects } from './liveObjects.ts';
-import { rollsBack } from '../../engine/objects/policy.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 /** On the word of admission, only kinds are deleted that have neither data nor pods. */
 const REPLACEABLE: ReadonlySet<string> = new Set([
@@ -69,19 +69,17 @@ export function holderFinder(
 
 function isPrunedFirst(search: HolderSearch, entry: InventoryEntry, live: KubeObject): boolean {
   const { release, purpose, plan, inventory } = search;
-  const { syncPolicy, failurePolicy, content } = release.spec;
-  const { orphaned = false, after } = syncPolicy?.prune ?? {};
+  const policy = policyOf(release);
   const home = { name: release.metadata.namespace ?? '', uid: undefined };
   const whyKept = reasonToLeave(live, release, entry, home, purpose === 'Rollback');
-  if (!orphaned || whyKept !== undefined || entry.handedOver === true) return false;
+  if (!policy.prunes || whyKept !== undefined || entry.handedOver === true) return false;
   // A rule that is only renamed must go on rejecting until its successor does.
   const isSuccessor = ({ key }: PlannedObject): boolean =>
     key.kind === entry.kind && inventory?.get(key)?.uid === undefined;
   if (mayBeRule(entry)) return isWayBack(search) || !objectsOfPlan(plan).some(isSuccessor);
-  if (after === 'Healthy' && purpose !== 'Rollback') return false;
+  if (policy.pruneAfter === 'Healthy' && purpose !== 'Rollback') return false;
   // The webhook may have a second objection, and then neither object exists. Argo CD takes that risk too.
-  const isRiskTaken =
-    rollsBack(failurePolicy?.rollback) || content?.compatibility?.includes('ArgoCD') === true;
+  const isRiskTaken = policy.rollsBack || release.spec.content?.compatibility?.includes('ArgoCD') === true;
   return isService(entry) || entry.kind === 'PriorityClass' || isWayBack(search) || isRiskTaken;
 }
 

@@ -17,6 +17,7 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe } from '../../api/object.ts';
 import { count } from '../../api/text.ts';
 import { printable } from '../text/text.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 export type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<UserAction, 'namespace' | 'name'> };
 
@@ -65,8 +66,7 @@ function wantedBy(release: Release): NonNullable<Draft['preview']> {
 }
 
 function resume(release: Release): Draft {
-  const { pin, syncPolicy } = release.spec;
-  const applies = pin !== undefined || syncPolicy?.mode !== 'Manual';
+  const applies = release.spec.pin !== undefined || !policyOf(release).isManual;
   const draft: Draft = { wish: { verb: 'release resume' }, label: 'Resume', next: afterResume(release) };
   return applies ? { ...draft, preview: wantedBy(release) } : draft;
 }

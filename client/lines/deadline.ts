@@ -1,11 +1,10 @@
 // The deadline of a rollout, and what happens then.
-import { DEFAULTS } from '../../api/limits.ts';
 import type { Release, RolloutStatus } from '../../api/release.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { shortDigest } from '../text/text.ts';
 import { rollbackTarget } from '../../engine/rollout/rollout.ts';
 import { awaitsHealth } from '../../engine/summary/reasons.ts';
-import { policyOf, rollsBack } from '../../engine/objects/policy.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 import { isRollbackAhead } from '../../engine/objects/verdicts.ts';
 
 /** Times are in milliseconds since the epoch. */
@@ -29,8 +28,7 @@ export function rolloutDeadline(release: Release): TimeLimit | undefined {
 }
 
 export function thenText({ spec, status = {} }: Release, { renderRef }: RolloutStatus): string {
-  const policy = spec.failurePolicy?.rollback ?? DEFAULTS.rollback;
-  if (!rollsBack(policy)) return 'the rollout fails and the version stays applied';
+  if (!policyOf({ spec }).rollsBack) return 'the rollout fails and the version stays applied';
   const target = rollbackTarget(status.lastHealthy?.renderRef, renderRef);
   if ('none' in target) return `the rollout fails and the version stays applied: ${target.none}`;
   const number = status.history?.find((entry) => entry.renderRef === target.renderRef)?.number;

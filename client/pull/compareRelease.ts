@@ -17,6 +17,7 @@ import { emptyRender, isEmptySoFar } from '../../engine/render/empty.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import type { GitFiles } from './gitFiles.ts';
 import { asResult } from './gitFiles.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 /** How the declaration of an object of Convoy differs. */
 export interface DeclarationChange {
@@ -159,9 +160,7 @@ function whyAllStays({ release, set }: Declared, { others }: Declarations): stri
     return 'without prune.orphaned in its set, the Release stays with its objects';
   if (setInHead !== undefined && release.metadata.annotations?.[PRUNE] === PRUNE_DISABLED)
     return 'with prune: disabled, the Release stays with its objects';
-  return release.spec.syncPolicy?.deletionPolicy === 'Orphan'
-    ? 'with deletionPolicy: Orphan, its objects stay'
-    : undefined;
+  return policyOf(release).keepsObjects ? 'with deletionPolicy: Orphan, its objects stay' : undefined;
 }
 
 /** @returns the base without the removed objects that are never deleted */
@@ -173,7 +172,7 @@ function removed(
   const wanted = byKey(after?.objects);
   const gone = (before?.objects ?? []).filter((one) => !wanted.has(keyString(keyOf(one))));
   const kept = new Set(gone.filter((one) => keptBy(one) !== undefined));
-  const isPruned = release === undefined || release.spec.syncPolicy?.prune?.orphaned === true;
+  const isPruned = release === undefined || policyOf(release).prunes;
   return {
     rest: before && { ...before, objects: before.objects.filter((one) => !kept.has(one)) },
     notes: [

@@ -15,6 +15,7 @@ import type { Side } from './checkout.ts';
 import { madeBy } from './parents.ts';
 import { releasesOf } from './sets.ts';
 import type { Surroundings } from './surroundings.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 export interface Declared {
   release: Release;
@@ -182,7 +183,7 @@ async function outcomesOf(
   const own = { declared: { release, creators: [...creators, key], ...(set && { set }) }, file };
   const made = await madeBy(release, walk.side, walk);
   if (made instanceof Error) return [own, { failed: name }];
-  const isPruned = release.spec.syncPolicy?.prune?.orphaned === true;
+  const isPruned = policyOf(release).prunes;
   const reads = made.files.map((read) => ({ read, isPruned }));
   if (made.objects === undefined) return [own, ...reads];
   const children = made.objects.filter(({ apiVersion }) => apiVersion === API_VERSION);

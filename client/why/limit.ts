@@ -2,6 +2,7 @@ import { rolloutDeadline, type TimeLimit } from '../lines/deadline.ts';
 import type { WhyGate, WhyReport } from './whyReport.ts';
 import type { Release } from '../../api/release.ts';
 import { shortDigest } from '../text/text.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 /** The time limit that ends first: that of the gate, or the deadline of the rollout. */
 export function nextLimit({ release, readiness, gate }: WhyReport): TimeLimit | undefined {
@@ -24,8 +25,7 @@ export function gateOutcome(
 ): string {
   const lastHealthy = shortDigest(status?.lastHealthy?.renderRef ?? '');
   // A failed wave ends the sync request.
-  const again =
-    spec.syncPolicy?.mode === 'Manual' && spec.pin === undefined ? ' and you request a sync again' : '';
+  const again = policyOf({ spec }).isManual && spec.pin === undefined ? ' and you request a sync again' : '';
   const goesOn = `wave ${wave} is applied when wave ${after} is healthy`;
   if (verdict.until === undefined) return goesOn;
   const outcomes = {

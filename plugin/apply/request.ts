@@ -18,6 +18,7 @@ import { lastingDeadline } from './settings.ts';
 import { failsCommand, needsForce } from '../../engine/summary/reasons.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
 import { hasRolloutFailed } from '../../engine/objects/verdicts.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 /** What the command knows about the source as it is now. */
 interface KnownInput {
@@ -90,8 +91,7 @@ async function requestIfNeeded(
   const isSame = isSameSpec(stored, live);
   const { reason } = readinessOf(live ?? stored);
   const isOtherRender = known.renderRef !== status.lastAttempted?.renderRef;
-  const isManual =
-    spec.syncPolicy?.mode === 'Manual' && (!isSame || isOtherRender || reason === 'WaitingForSync');
+  const isManual = policyOf({ spec }).isManual && (!isSame || isOtherRender || reason === 'WaitingForSync');
   // A suspension hides the failure that `--atomic` has ended with.
   const mayHaveFailed = (failsCommand(reason) && !needsForce(reason)) || live?.spec.suspend === true;
   const hasFailed = mayHaveFailed && (isSame || !isOtherRender);

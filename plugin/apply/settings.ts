@@ -8,7 +8,7 @@ import type { Flags } from '../cli/flags.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { commandOf, isHealthOff } from '../../api/command.ts';
 import { omit } from '../../engine/objects/value.ts';
-import { rollsBack } from '../../engine/objects/policy.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 type Settings = Pick<
   Flags,
@@ -82,7 +82,7 @@ function withHookTimeout(spec: ReleaseSpec, hookTimeout: string): ReleaseSpec {
 export function protectionsOff({ metadata, spec }: Release): string[] {
   return [
     isHealthOff({ metadata, spec }) && 'nothing waits for health (--health)',
-    !rollsBack(spec.failurePolicy?.rollback) && 'nothing is rolled back (--rollback)',
+    !policyOf({ spec }).rollsBack && 'nothing is rolled back (--rollback)',
     metadata.annotations?.[ALLOW_EMPTY] === 'true' && 'its source may be empty (--allow-empty=false)',
   ].filter((text) => text !== false);
 }
@@ -127,7 +127,7 @@ export function withSettings(given: ReleaseSpec, flags: Settings, isNew: boolean
     // Without a policy, no deadline is kept.
     spec.failurePolicy ??= { rollback: 'Never' };
   }
-  if (rollback === false || (rollback === true && (spec.failurePolicy?.rollback ?? 'Never') === 'Never'))
+  if (rollback === false || (rollback === true && !policyOf({ spec }).rollsBack))
     spec.failurePolicy = { ...spec.failurePolicy, rollback: rollback ? 'OnWaveFailure' : 'Never' };
   if (prune !== undefined)
     spec.syncPolicy = {

@@ -9,6 +9,7 @@ import { type Automations, automationSteps, farewellOf } from './automation.ts';
 import { inCheckout } from './definitions.ts';
 import { needsEdit } from './findings.ts';
 import type { Handover, Phase } from './script.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 const FILE = 'releases.yaml';
 
@@ -207,8 +208,7 @@ function inOrder(releases: readonly Release[]): Release[] {
   const visit = (release: Release | undefined): void => {
     if (release === undefined || seen.has(release)) return;
     seen.add(release);
-    for (const { namespace = release.metadata.namespace ?? '', name } of release.spec.syncPolicy?.dependsOn ??
-      [])
+    for (const { namespace = release.metadata.namespace ?? '', name } of policyOf(release).dependsOn)
       visit(byKey.get(`${namespace}/${name}`));
     order.push(release);
   };
@@ -219,7 +219,7 @@ function inOrder(releases: readonly Release[]): Release[] {
 /** The right to read the Releases of other namespaces that one depends on. */
 function rightsOf(releases: readonly Release[]): CommandWords[] {
   const needed = releases.flatMap(({ metadata: { namespace: own = '' }, spec }) =>
-    (spec.syncPolicy?.dependsOn ?? []).flatMap(({ namespace = own, name }) =>
+    policyOf({ spec }).dependsOn.flatMap(({ namespace = own, name }) =>
       namespace === own
         ? []
         : { namespace, name, account: `${own}:${spec.serviceAccountName ?? DEFAULTS.serviceAccountName}` },

@@ -5,7 +5,7 @@ import { CliProblem } from '../../client/base/problem.ts';
 import type { Session } from '../../client/session/session.ts';
 import { releaseCondition } from '../../client/state/readiness.ts';
 import { dependenciesOf } from '../../engine/waves/dependencies.ts';
-import { rollsBack } from '../../engine/objects/policy.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 // What follows from the fact that nothing runs between commands with `--local`.
 
@@ -53,7 +53,7 @@ export async function refuseUnwellDependency(
 /** The warning if the command would end before a version that does not become healthy is taken back. */
 export function earlyTimeout({ metadata, spec }: Release, timeoutMs = Infinity): string[] {
   const deadlineMs = parseDuration(spec.healthAssessment?.deadline ?? '') ?? 0;
-  if (timeoutMs > deadlineMs || !rollsBack(spec.failurePolicy?.rollback)) return [];
+  if (timeoutMs > deadlineMs || !policyOf({ spec }).rollsBack) return [];
   return [
     `--timeout ends the command before the deadline of Release ${metadata.name} (${formatDuration(deadlineMs)}), so a version that does not become healthy is not rolled back: set --deadline in place of --timeout`,
   ];

@@ -21,6 +21,7 @@ import { renderWithoutCluster } from '../../engine/render/offline.ts';
 import { gateOf } from '../../engine/waves/gate.ts';
 import type { PlanInput } from './input.ts';
 import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 export interface PlanStage {
   name: StageName;
@@ -109,7 +110,7 @@ export function planReport(
   release: Release | undefined,
   warnings: readonly string[],
 ): PlanReport {
-  const plan = planOf(objects, release?.spec.syncPolicy?.defaultStrategy);
+  const plan = planOf(objects, release && policyOf(release).defaultStrategy);
   const planned = objectsOfPlan(plan);
   const kept = planned.filter(({ object }) => readAnnotations(object).pruneDisabled);
   return {

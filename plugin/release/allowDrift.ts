@@ -25,6 +25,7 @@ import { textOf } from '../../client/lines/text.ts';
 import { objectText, outputOf } from '../cli/printObjects.ts';
 import { namedObject } from '../../client/act/namedObject.ts';
 import { checkPaths, pointerOf } from './editedPaths.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 const WAIT_MS = 60_000;
 
@@ -174,9 +175,7 @@ function linesOf(
   const end =
     spec.suspend === true
       ? 'gets the values of the source again when the Release is resumed'
-      : spec.syncPolicy?.mode === 'Manual' &&
-          spec.pin === undefined &&
-          status?.rollout?.state !== 'RolledBack'
+      : policyOf({ spec }).isManual && spec.pin === undefined && status?.rollout?.state !== 'RolledBack'
         ? 'is reported as drift until the next sync'
         : 'gets the values of the source again';
   const then = `${describe(wanted)} ${end}. Fields that you have added stay.`;
