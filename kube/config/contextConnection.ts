@@ -99,7 +99,10 @@ async function withPlugin(
   const { exec, 'auth-provider': provider } = user;
   if (!isRecord(exec) && isRecord(provider) && provider['name'] === 'oidc')
     return await (await import('./oidc.ts')).oidcConnection(config, selected, trust.files);
-  if (!isRecord(exec)) return await (await import('./authProvider.ts')).providerConnection(config, user);
+  if (!isRecord(exec))
+    throw new ConfigError(
+      'of the auth-providers, kubectl and Convoy support only oidc: get the credentials again with gcloud, or convert them with kubelogin',
+    );
   // As in kubectl, other credentials of the user come first.
   if ((config.token ?? config.tokenFile ?? config.username ?? config.certPem) !== undefined) return config;
   return await (await import('./execPlugin.ts')).execConnection(config, exec, cluster);

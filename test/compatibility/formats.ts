@@ -12,6 +12,8 @@ export const FORMATS = {
   7: '4be9bd78',
 } as const;
 export type Format = keyof typeof FORMATS;
+/** Only its interface is kept, since it has all that the earlier ones had. */
+export const LAST_FORMAT: Format = 7;
 
 /** What `record.ts` has recorded from a release. The files never change. */
 type Recording = 'crds.txt' | 'objects.jsonl' | 'interface.txt' | 'answers.jsonl';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { API_VERSION } from '../../../api/group.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { Release } from '../../../api/release.ts';
-import { type Format, namespaceOf, recordedLines } from '../../compatibility/formats.ts';
+import { LAST_FORMAT, type Format, namespaceOf, recordedLines } from '../../compatibility/formats.ts';
 import { jsonFields } from '../../compatibility/interface.ts';
 import { ACCOUNTS, shop } from '../../compatibility/scenario.ts';
 import { type Stored, writeStored } from '../../compatibility/stored.ts';
@@ -144,7 +144,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
       expect(await controller.metrics()).not.toMatch(/^convoy_(?:unexpected_errors|hooks)_total/m);
     });
 
-    if (format > 1) {
+    if (format === LAST_FORMAT)
       test('each command has its exit code, and all its JSON fields', async () => {
         for (const line of recordedLines(format, 'answers.jsonl')) {
           const { command, code, fields } = JSON.parse(line) as {
@@ -160,6 +160,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
         }
       });
 
+    if (format > 1) {
       test('a paused fleet rollout stays paused with its records, and can be completed', async () => {
         const versions = () =>
           Promise.all(

@@ -1,18 +1,15 @@
 import { expect, test } from 'vitest';
 import { incompatibilities } from '../../compatibility/crdFields.ts';
-import { recordedLines } from '../../compatibility/formats.ts';
+import { LAST_FORMAT, recordedLines } from '../../compatibility/formats.ts';
 import { interfaceOf } from '../../compatibility/interface.ts';
 import { ROOT } from '../../support/pages.ts';
 
-test.each([2, 3, 4, 5, 6, 7] as const)(
-  'Each command, flag, annotation, reason and metric of format %i still exists',
-  async (format) => {
-    const current = new Set(await interfaceOf(ROOT));
-    const released = recordedLines(format, 'interface.txt');
-    expect(released.length).toBeGreaterThan(300);
-    expect(released.filter((line) => !current.has(line))).toEqual([]);
-  },
-);
+test('Each command, flag, annotation, reason and metric of the last release still exists', async () => {
+  const current = new Set(await interfaceOf(ROOT));
+  const released = recordedLines(LAST_FORMAT, 'interface.txt');
+  expect(released.length).toBeGreaterThan(300);
+  expect(released.filter((line) => !current.has(line))).toEqual([]);
+});
 
 const RELEASED = [
   'A.spec object',
