@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { APPROVE_PRUNE, SET_ELEMENT, SET_LABEL, SET_ORIGIN, SET_REVISION } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { labelValue } from '../../api/ownership.ts';
@@ -14,6 +15,7 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { ListedState } from '../../engine/summary/listedState.ts';
 import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
+import { canonicalJson } from '../../engine/objects/canonical.ts';
 
 export interface SetState {
   set: ReleaseSet;
@@ -124,5 +126,10 @@ export function originOf(
   const commits = applied ?? [source, content?.helm?.valuesSource].flatMap((one) => one?.git?.commit ?? []);
   const chart = source.chart && (/^[^@\s]+(?=@)/.exec(revision)?.[0] ?? source.chart.version);
   const parts = [annotations[SET_ORIGIN], chart, ...commits.map((one) => one.slice(0, 7))];
-  return parts.filter(Boolean).join('+') || originIn(annotations[SET_REVISION] ?? '');
+  const origin = parts.filter(Boolean).join('+') || originIn(annotations[SET_REVISION] ?? '');
+  // After an edit of a ConfigMap, Releases differ at one commit.
+  const pins = [...(content?.variablesFrom ?? []), ...(content?.helm?.valuesFrom ?? [])].flatMap(
+    ({ pinned }) => (pinned === undefined ? [] : [pinned]),
+  );
+  return pins.length === 0 ? origin : `${origin}+${hash('sha256', canonicalJson(pins)).slice(0, 4)}`;
 }

@@ -12,6 +12,7 @@ import { withPinnedConfigMaps } from '../../../../source/sets/pinConfigMaps.ts';
 import { MINUTE } from '../fleet/server.ts';
 import { FLEET } from './addOns.ts';
 import { SetWorld } from './world.ts';
+import { originOf } from '../../../../client/sets/read.ts';
 
 const SHARED = { kind: 'ConfigMap', name: 'shared' };
 const refuse = () => Promise.reject(new Error('it is not to be asked'));
@@ -69,6 +70,13 @@ describe('A pin', () => {
       maps.map((shared) => releaseOf({ helm: { valuesFrom: [SHARED] } }, { shared })),
     );
     expect(all.map((one) => digestOf(one) === digestOf(all[0]))).toEqual([true, true, false]);
+  });
+
+  test('tells Releases apart in the grid', async () => {
+    const all = await Promise.all(
+      ['1', '1', '2'].map((a) => releaseOf({ variablesFrom: [SHARED] }, { shared: { a } })),
+    );
+    expect(all.map((one) => originOf(one) === originOf(all[0] as Release))).toEqual([true, true, false]);
   });
 
   test('is refused if all of them do not fit into a revision', async () => {

@@ -196,7 +196,9 @@ describe('a kubeconfig from an untrusted source', () => {
 describe('a credential plugin', () => {
   it('that kubectl has dropped is refused with its successor', async () => {
     const folder = await folderWith({ config: kubeconfig({ user: { 'auth-provider': { name: 'gcp' } } }) });
-    await expect(loadConfig({ kubeconfig: join(folder, 'config') })).rejects.toThrow('again with gcloud');
+    await expect(loadConfig({ kubeconfig: join(folder, 'config'), allowExec: true })).rejects.toThrow(
+      'again with gcloud',
+    );
   });
 
   /** Returns a new token on each run and records the KUBERNETES_EXEC_INFO that it received. */
