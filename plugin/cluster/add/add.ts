@@ -209,9 +209,11 @@ async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal):
   } catch (error) {
     throw timeout.aborted && !(error instanceof CliProblem) ? tooLate(home, timeoutMs) : error;
   }
-  if (kept.some(({ team }) => plan.named.has(team))) throw notLowered(plan, kept);
+  // A further Cluster lowers nothing: it may be meant for other teams.
+  if (before.cluster !== undefined && kept.some(({ team }) => plan.named.has(team)))
+    throw notLowered(plan, kept);
   for (const one of kept) call.io.stderr.write(`Warning: ${keptText(one)}.\n`);
-  call.io.stdout.write(closingText(plan));
+  call.io.stdout.write(closingText(plan, kept));
   return 0;
 }
 
@@ -298,15 +300,17 @@ function tooLate({ at }: Home, timeoutMs: number): CliProblem {
   });
 }
 
-function closingText({ home: { at }, before, access: { grants } }: Plan): string {
+function closingText({ home: { at }, before, access: { grants } }: Plan, kept: readonly Kept[]): string {
+  const rightsOf = (one: string, grant: Grant): string =>
+    kept.some(({ team }) => team === one)
+      ? 'may do more, as the warning says'
+      : `may ${grantText(grant, one)}`;
   const teams = [...grants.keys()].filter((one) => one !== at.namespace);
   const lacking = [...grants].flatMap(([one, grant]) => (grant === 'none' ? one : []));
   const byHand = namespacesIn(at.namespace, before.cluster).filter((one) => !grants.has(one));
   const width = Math.max(...[...grants.keys(), ...byHand].map(({ length }) => length)) + 3;
   const lines = [
-    ...[...grants].map(
-      ([one, grant]) => `${one.padEnd(width)}${grant.padEnd(16)}may ${grantText(grant, one)}`,
-    ),
+    ...[...grants].map(([one, grant]) => `${one.padEnd(width)}${grant.padEnd(16)}${rightsOf(one, grant)}`),
     ...byHand.map((one) => `${one.padEnd(width)}${'-'.padEnd(16)}keeps the rights that it was given by hand`),
     '',
     `Cluster ${at.name} is ready. To apply a Release in ${at.namespace} there, give it spec.clusterRef: {name: ${at.name}}`,

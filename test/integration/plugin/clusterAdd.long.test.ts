@@ -251,6 +251,7 @@ test('Two Clusters with one target keep their own tokens, and the last one takes
   expect(await tokensOf(namespace)).toHaveLength(2);
   await ships(namespace, 'web', `---\n{apiVersion: v1, kind: Namespace, metadata: {name: ${namespace}-b}}\n`);
   expect(await wide()).toHaveLength(1);
+  expect((await added(namespace, 'third --grant edit')).stdout).toContain('may do more');
   await added(namespace, 'prod --grant edit');
   expect(await wide()).toEqual([]);
 });
