@@ -55,7 +55,9 @@ describe.each(['Apply', 'Recreate'])('With the policy %s, adoption keeps a claim
     });
     const uid = await at('pvc/data', '/metadata/uid');
 
-    const metadata = { name: 'data', annotations: { 'convoy.kumodo.io/update-policy': policy } };
+    // No volume binds it.
+    const annotations = { 'convoy.kumodo.io/update-policy': policy, 'convoy.kumodo.io/health': 'ignore' };
+    const metadata = { name: 'data', annotations };
     await install(sourceOf({ ...claim, metadata }));
     await releases.sync();
 
