@@ -18,7 +18,7 @@ function drawn(length: number, ...from: unknown[]): string {
   return parts.join('').slice(0, length);
 }
 
-export function configMap(name: string, version: number, metadata: object = {}, length = 32): object {
+function configMap(name: string, version: number, metadata: object = {}, length = 32): object {
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',

@@ -25,7 +25,7 @@ test('the build ignores GOFLAGS and GOOS of the user', async () => {
 
 test('the build says how to install Go if it is missing', async () => {
   vi.stubEnv('PATH', folder);
-  await expect(ensureBinaries(() => undefined)).rejects.toThrow(/Go is not on PATH.*install Go 1\.26/);
+  await expect(ensureBinaries(() => undefined)).rejects.toThrow(/Go is not on PATH.*install Go 1\.27/);
 });
 
 test('the build says which Go version is required if the installed one is too old', async () => {

@@ -173,6 +173,7 @@ it('A failed Job ends the wait with its cause and the way to run it again, whate
       condition('Healthy', 'False', 'Degraded', cause),
     ],
     jobs: [{ namespace: namespace(), name: 'migrate', body: 'a', renderRef: digest('a'), result: 'Failed' }],
+    degradedJobs: [`${namespace()}/migrate`],
   };
   await writeStatus(cluster.api, release, took((await request()).id, undefined, status));
   const { code, stderr } = await waiting.ended;
