@@ -56,8 +56,8 @@ describe.each(['Apply', 'Recreate'])('With the policy %s, adoption keeps a claim
     const uid = await at('pvc/data', '/metadata/uid');
 
     // No volume binds it.
-    const annotations = { 'convoy.kumodo.io/update-policy': policy, 'convoy.kumodo.io/health': 'ignore' };
-    const metadata = { name: 'data', annotations };
+    const own = { 'convoy.kumodo.io/update-policy': policy, 'convoy.kumodo.io/health': 'ignore' };
+    const metadata = { name: 'data', annotations: own };
     await install(sourceOf({ ...claim, metadata }));
     await releases.sync();
 
