@@ -13,6 +13,7 @@ import { ofRecord, waveHealth, waveProgress } from '../../engine/waves/health.ts
 import { releaseCondition, readinessOf } from './readiness.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
 import { runsLastHealthy } from '../../engine/objects/verdicts.ts';
+import { hasGates } from '../../engine/rollout/renders.ts';
 
 /** The progress of a wave. Times are in milliseconds since the epoch. */
 export type WavePhase =
@@ -60,7 +61,7 @@ export function waveStates(release: Release, entries: readonly InventoryEntry[],
   if (waves.length === 0) return withoutObjects(release);
   const context: GateContext = {
     renderRef,
-    hasGates: release.spec.healthAssessment !== undefined,
+    hasGates: hasGates(release),
     statuses: new Map(waveProgress(release.status ?? {}).map((wave) => [wave.number, wave])),
     stoppedBy: stopOf(release),
     isRolledBack: runsLastHealthy(release.status),

@@ -117,3 +117,8 @@ export function notHeld(
 export function skipsChecks(pin: Pin | undefined): boolean {
   return pin?.force === true || pin?.asRollback === true;
 }
+
+/** Whether its waves wait for the health of earlier ones, outside a rollback. */
+export function hasGates({ spec }: Release): boolean {
+  return spec.healthAssessment !== undefined && !skipsChecks(spec.pin);
+}

@@ -8,7 +8,7 @@ import { patchRelease } from '../../support/releases.ts';
 import { useFleet } from '../controller/fleet/fixture.ts';
 import { expectRecorded } from '../docs/recorded.ts';
 import { useConvoy } from '../plugin/plugin.ts';
-import { usePages } from './browser.ts';
+import { dialogOf, usePages } from './browser.ts';
 
 const fleet = useFleet();
 const { cluster } = fleet.releases;
@@ -118,4 +118,31 @@ test('A wave that waits for an approval gets it from the page', async () => {
   await act(await open(), 'Approve', { Reason: 'CHG-7' });
   await fleet.rollout('1.1.0', 'Completed');
   expect(await actions()).toContainEqual(expect.objectContaining({ verb: 'Approve', version: '1.1.0' }));
+});
+
+test('Behind an approval, "Update all now" and Approve each say what the audit log then shows', async () => {
+  const waves = [{ percent: 25, soak: '1s', approval: 'Required' as const }, { soak: '10m' }];
+  await fleet.edit({ waves, version: '1.1.0' });
+  const page = await open();
+  await page.getByRole('button', { name: /^Approve/ }).waitFor();
+  const known = new Set((await cluster.audit.events()).map(({ auditID }) => auditID));
+  const written = async () => {
+    const names = (await cluster.audit.events()).flatMap(({ auditID, verb, objectRef }) =>
+      !known.has(auditID) && verb === 'patch' && objectRef?.resource === 'releases' && !objectRef.subresource
+        ? (objectRef.name ?? [])
+        : [],
+    );
+    return [...new Set(names)].filter((name) => name !== 'own').sort();
+  };
+  const says = async (label: RegExp, text: string) => {
+    await (await dialogOf(page, label)).getByText(text).waitFor();
+    await page.keyboard.press('Escape');
+  };
+  await says(/^Update all now/, 'Nothing is updated until the wave that waits is approved.');
+  await act(page, 'Update all now', { Reason: 'CHG-1' });
+  await expect.poll(async () => (await shown(page, '1.1.0', 'Running')).status?.mode).not.toBe('Progressive');
+  await says(/^Approve/, 'all members up to the next approval are updated to 1.1.0 at once');
+  expect(await written()).toEqual([]);
+  await act(page, 'Approve', { Reason: 'CHG-2' });
+  await expect.poll(written, { timeout: 30_000 }).toEqual(['a', 'b', 'c', 'd']);
 });

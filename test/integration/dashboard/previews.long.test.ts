@@ -6,6 +6,7 @@ import { NAME, useReleases } from '../controller/fixture.ts';
 import { SET, useSet } from '../controller/sets/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { dialogOf, usePages } from './browser.ts';
+import { deploymentIn } from '../../support/wavedObjects.ts';
 
 const releases = useReleases();
 const set = useSet(releases);
@@ -96,6 +97,32 @@ test('Each action on a Release changes the objects that its dialog lists', async
   await releases.ready('WaitingForSync');
   await page.reload();
   await check(/^Sync/, ['edited'], runs({ edited: '3' }));
+
+  const crashing = JSON.stringify(deploymentIn({ wave: 0 }, 'web', { fail: 'crash' }));
+  await releases.patch({
+    spec: {
+      syncPolicy: { mode: null },
+      healthAssessment: { deadline: '1m' },
+      failurePolicy: { rollback: 'OnReleaseFailure' },
+    },
+  });
+  await releases.ready('Applied');
+  await releases.inlineWithin('5s', `${sourceOf({ ...second, edited: '4' })}---\n${crashing}`);
+  await releases.ready('RolledBack');
+  await page.reload();
+  await check(/^Sync/, [], runs({ edited: '3' }));
+  await check(/^Start again/, ['edited'], runs({ edited: '4' }));
+});
+
+test('Delete removes only the object that its dialog names', async () => {
+  const syncPolicy = { prune: { orphaned: true, confirm: ['ConfigMap'] } };
+  await releases.create({ source: { inline: sourceOf({ kept: '1', one: '1', two: '1' }) }, syncPolicy });
+  await releases.ready('Applied');
+  await releases.inline(sourceOf({ kept: '1' }));
+  await releases.until(({ status }) => status?.unpruned !== undefined);
+  const dialog = await dialogOf(await open(`/releases/${releases.namespace}/${NAME}`), /^Delete/);
+  const [, named = ''] = /ConfigMap (\w+)/.exec(await dialog.innerText()) ?? [];
+  expect(await changedBy(dialog, runs({ [named]: undefined }))).toEqual([named]);
 });
 
 test('Each action on a set changes the Releases that its dialog lists', async () => {
@@ -146,4 +173,15 @@ test('Each action on a set changes the Releases that its dialog lists', async ()
   await runs({ staging: '4' })();
   await page.getByText(/\(\d+s left\)/).waitFor();
   await check(/^Update now/, ['prod'], () => set.until('ReleasesReady'));
+
+  // These two list the Releases that stay as they are.
+  await set.edit({ template: templateWith('5') });
+  await runs({ staging: '5' })();
+  for (const label of [/^Pause/, /^Stop/]) {
+    await page.reload();
+    const dialog = await dialogOf(page, label);
+    await dialog.getByText(/^prod: /).waitFor();
+    expect(await changedBy(dialog, () => set.until('RolloutStopped')), label.source).toEqual([]);
+  }
+  await runs({ prod: '4' })();
 });

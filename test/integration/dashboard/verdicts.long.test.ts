@@ -167,6 +167,26 @@ test('A gate without a limit says so, and a pin stays visible while the Release 
   await page.getByText(/Pinned to #1: INC-1/).waitFor();
 });
 
+test('After going back with Force, no wave that is applied waits at its gate', async () => {
+  const version = (name: string) =>
+    sourceOf(
+      deploymentIn({ wave: 0 }, 'web', { fail: 'crash' }),
+      configMapIn({ wave: 1, strategy: 'waitForHealthy' }, name),
+    );
+  await releases.create({ source: { inline: version('first') }, healthAssessment: {} });
+  await releases.ready('WaitingForWaveHealth');
+  const { renderRef } = (await releases.get()).status?.lastAttempted ?? {};
+  await releases.patch({ spec: { pin: { renderRef, force: true, reason: 'INC-2' } } });
+  await expect.poll(() => releases.dataOf('first')).toBeDefined();
+  const page = await open();
+  await page.getByText(/Pinned to .*INC-2/).waitFor();
+  await page
+    .getByText(/CrashLoopBackOff/)
+    .first()
+    .waitFor();
+  await expect.poll(() => page.getByRole('main').innerText()).not.toContain('waits at its gate');
+});
+
 test('A failed hook shows its pod, and the command for its log', async () => {
   await releases.create({
     source: { inline: `${sourceOf(KEPT)}\n---\n${hookYaml('migrate', 'preSync', { fail: 'exit' })}` },
