@@ -64,6 +64,13 @@ module.exports = {
       from: { path: '^(api|engine)/' },
       to: { dependencyTypes: ['core'], pathNot: '^(node:)?(buffer|crypto|path|util|zlib)$' },
     },
+    {
+      name: 'one-door',
+      comment: 'the steps between stored formats are only reached through door.ts, charts.ts and crds.ts',
+      severity: 'error',
+      from: { pathNot: '^(engine/migrate|test)/' },
+      to: { path: '^engine/migrate/', pathNot: '/(door|charts|crds)\\.ts$' },
+    },
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {
       name: 'no-folder-cycles',

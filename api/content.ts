@@ -18,6 +18,7 @@ import {
 } from './schema.ts';
 import { source } from './source.ts';
 import { remoteVerify } from './verify.ts';
+import { NAME_PATTERN } from './names.ts';
 
 const CONTENT_TYPES = ['yaml', 'kustomize', 'helm', 'auto'] as const;
 const REFERENCED = ['ConfigMap', 'Secret'] as const;
@@ -72,7 +73,7 @@ const tools = (description: string) =>
 const helm = object('How the chart is rendered.', {
   releaseName: optional(
     string('The release name that the templates see. Default: the name of the Release.', 53, {
-      pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$',
+      pattern: NAME_PATTERN,
     }),
   ),
   values: optional(freeForm('Helm values; they override valuesFrom, except entries with targetPath.')),
@@ -127,9 +128,6 @@ const helm = object('How the chart is rendered.', {
   includeCRDs: flag(
     'Whether the render includes the objects in the chart’s crds/ folder.',
     DEFAULTS.includeCRDs,
-  ),
-  deleteHooks: flag(
-    'Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. With compatibility ArgoCD, all delete hooks run unless this is false.',
   ),
   rollbackHooks: flag(
     'Whether the pre-rollback and post-rollback hooks of the chart run for a rollback or a pin.',
@@ -242,7 +240,7 @@ export const content = object('How the source is rendered into objects.', {
   compatibility: tools('Tools whose annotations and rules the manifests were written for.'),
   deleteHooks: optional(
     boolean(
-      'Whether delete hooks run when the Release is deleted, in any type of content. Overrides helm.deleteHooks.',
+      'Whether delete hooks run when the Release is deleted, in any type of content. With compatibility ArgoCD, they run unless this is false.',
     ),
   ),
   leaveOut: tools('The objects for these tools, and those that install them, are not applied.'),

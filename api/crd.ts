@@ -2,6 +2,7 @@ import { API_VERSION, GROUP, RESOURCES, VERSION } from './group.ts';
 import type { KindDefinition, PrinterColumn } from './kind.ts';
 import type { KubeObject } from './object.ts';
 import { type KeywordRule, OWN_KEYWORDS, RULES_KEYWORD } from './schema.ts';
+import { FORMAT, FORMAT_OF_CRD } from './format.ts';
 
 type Json = Record<string, unknown>;
 
@@ -27,7 +28,7 @@ export function customResourceDefinition(kind: KindDefinition): KubeObject {
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
-    metadata: { name: `${plural}.${GROUP}` },
+    metadata: { name: `${plural}.${GROUP}`, annotations: { [FORMAT_OF_CRD]: String(FORMAT) } },
     spec: {
       group: GROUP,
       scope: namespaced ? 'Namespaced' : 'Cluster',

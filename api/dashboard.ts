@@ -1,6 +1,6 @@
 // What the shared dashboard, its installation and the webhook agree on (docs/guides/shared-dashboard.md, "Who may do what").
-import { NAME_PATTERN } from './limits.ts';
 import type { KubeObject } from './object.ts';
+import { NAME_PATTERN } from './names.ts';
 
 /** Of its Deployment, its ServiceAccount, and the Secret with the key of its cookies. */
 export const DASHBOARD_NAME = 'convoy-dashboard';

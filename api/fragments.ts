@@ -100,7 +100,12 @@ const condition = object('One condition.', {
 });
 
 /** Status fields that every kind has; kstatus and `kubectl wait` read them. */
+export const storedFormat = {
+  format: optional(integer('The format in which it is stored; absent before format 8.')),
+};
+
 export const commonStatus = {
+  ...storedFormat,
   observedGeneration: optional(integer('The generation of the spec that this status describes.')),
   conditions: optional(
     list('The current conditions, one per type.', condition, { maxItems: 16, keys: ['type'] }),

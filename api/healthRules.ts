@@ -3,6 +3,7 @@ import { commonStatus } from './fragments.ts';
 import { type KindDefinition, AGE, column, ofCondition, wideColumn } from './kind.ts';
 import type { KubeObject } from './object.ts';
 import { type KeywordRule, list, object, optional, string } from './schema.ts';
+import { LABEL_PATTERN } from './names.ts';
 
 const MAX_EXPRESSION = 4096;
 export const HEALTH_STATES = ['Healthy', 'Progressing', 'Degraded', 'Unknown'] as const;
@@ -27,7 +28,7 @@ const healthRule = object(
       }),
       version: optional(
         string('API version. If absent, the rule applies to all versions.', 63, {
-          pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$',
+          pattern: LABEL_PATTERN,
           expected: 'an API version without its group, such as v1',
         }),
       ),

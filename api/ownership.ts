@@ -84,11 +84,12 @@ export function isOwnedByAnother(
   return object.metadata.labels?.[RELEASE_LABEL] !== undefined && !isOwnedBy(object, release);
 }
 
-/**
- * Returns the user name of the ServiceAccount that a Release acts as, unless the controller was started with `--default-service-account`
- * or `--act-as-controller`.
- */
-export function serviceAccountUser({ metadata, spec }: Release): string {
-  const { serviceAccountName = DEFAULTS.serviceAccountName } = spec;
+/** Returns the user name of the ServiceAccount that a Release acts as, unless the controller was started with `--act-as-controller`. */
+export function serviceAccountUser({
+  metadata,
+  spec,
+  status,
+}: Pick<Release, 'metadata' | 'spec' | 'status'>): string {
+  const { serviceAccountName = status?.defaultAccount ?? DEFAULTS.serviceAccountName } = spec;
   return `system:serviceaccount:${metadata.namespace ?? ''}:${serviceAccountName}`;
 }

@@ -10,7 +10,7 @@ import Type, {
   type TUnsafe,
 } from 'typebox';
 import { parseDuration } from './duration.ts';
-import { NAME_PATTERN } from './limits.ts';
+import { LABEL_PATTERN, NAME_PATTERN } from './names.ts';
 
 /** Our own schema keywords, which are removed from the CRDs. */
 export const OWN_KEYWORDS = {
@@ -287,7 +287,7 @@ export function objectName(description: string): TString {
 export function namespaceName(description: string): TString {
   return string(description, 63, {
     minLength: 1,
-    pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$',
+    pattern: LABEL_PATTERN,
     typeName: 'name of a Namespace',
     expected: 'the name of a Namespace: lower case letters, digits and -',
   });

@@ -69,6 +69,7 @@ type BaseServices = Pick<
   | 'log'
   | 'now'
   | 'lease'
+  | 'defaultAccount'
   | 'command'
 >;
 

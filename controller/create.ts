@@ -19,6 +19,8 @@ import { timed } from './store/timed.ts';
 import type { LocalCommand } from './run/services.ts';
 import { SecretStore } from './store/secrets.ts';
 import { RENDER_SECRET_TYPE } from '../api/storedRender.ts';
+import { opened } from '../engine/migrate/door.ts';
+import { DEFAULTS } from '../api/limits.ts';
 
 interface Shared {
   options: Options;
@@ -64,6 +66,10 @@ export function createController(unfenced: Transport, fence: Fence, shared: Shar
       log,
       now: () => time.now(),
       lease: leaseOf(options),
+      defaultAccount:
+        options.defaultServiceAccount === DEFAULTS.serviceAccountName
+          ? undefined
+          : options.defaultServiceAccount,
       ...(command && { command }),
     },
     { ...options, time, fence },
@@ -73,6 +79,7 @@ export function createController(unfenced: Transport, fence: Fence, shared: Shar
 function clusterOf(transport: Transport, namespace: string | undefined, log: Log): TargetCluster {
   const client = new KubeClient(transport, {
     namespace,
+    open: opened,
     onWarning: (warning, request) => log.debug({ request }, warning),
   });
   return {

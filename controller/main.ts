@@ -13,7 +13,8 @@ import { servePushes } from './push/server.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
 import { SyncEndpoint } from './sync/endpoint.ts';
-import { problemOfCrds } from './crds.ts';
+import { outdatedCrds, UPGRADE_CRDS } from '../apply/stored/crds.ts';
+import { KubeError } from '../kube/transport/errors.ts';
 import { createController } from './create.ts';
 import { RenderSandboxes } from './render/sandboxes.ts';
 import { Meter } from '../runtime/program/meter.ts';
@@ -67,8 +68,13 @@ async function run(options: Options, signal: AbortSignal): Promise<void> {
     sync: new SyncEndpoint({ client: new KubeClient(transport), log, now: () => performance.now() }),
     ...(apart.length === 0 ? { registry } : {}),
   });
-  const outdated = await problemOfCrds(new KubeClient(transport), log, signal);
-  if (outdated !== undefined) throw new Error(outdated);
+  const outdated = await outdatedCrds(new KubeClient(transport), signal).catch((error: unknown) => {
+    // The watches wait for an API server that does not answer yet.
+    if (!(error instanceof KubeError) && !signal.aborted) throw error;
+    log.debug({ err: error }, 'the CRDs are not checked');
+    return undefined;
+  });
+  if (outdated !== undefined) throw new Error(`${outdated}: ${UPGRADE_CRDS}`);
   const pushes =
     options.pushes && (await servePushes(options.pushes, { client: new KubeClient(transport), log, signal }));
   log.info({ url: served.url, ...(options.shard.count === 1 ? {} : { shard: options.shard }) }, 'started');

@@ -18,6 +18,7 @@ import type { PrometheusServer } from './fleet/prometheus.ts';
 import { PROMETHEUS_FLAGS, PROMETHEUS_USAGE, prometheusServersOf } from './fleet/prometheusOptions.ts';
 import type { Address } from '../runtime/web/listen.ts';
 import { isDashboardUrl } from '../api/dashboard.ts';
+import { isDnsLabel, isDnsName } from '../api/names.ts';
 
 /** Flags of leader election. */
 export interface ElectionFlags {
@@ -160,11 +161,6 @@ export interface Options extends ProgramOptions {
   fleetMemberMetrics: boolean;
 }
 
-/** A DNS label. */
-const NAMESPACE_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
-/** Name of a ServiceAccount: a DNS subdomain. */
-const ACCOUNT_NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/;
-
 const FLAGS = {
   ...ELECTION_FLAGS,
   ...SHARD_FLAGS,
@@ -252,7 +248,7 @@ export function parseOptions(args: string[]): Options | undefined {
   const values = parseFlags(withBareFlag(args), FLAGS);
   if (values.help === true) return undefined;
   const { 'push-listen': pushListen, 'installation-name': installationName } = values;
-  if (installationName !== undefined && !NAMESPACE_NAME.test(installationName))
+  if (installationName !== undefined && !isDnsLabel(installationName))
     throw new UsageError(`--installation-name ${installationName}: it takes a name such as prod-eu`);
   const ownNamespace = values['leader-elect-namespace'] ?? values.namespace ?? DEFAULT_NAMESPACE;
   const concurrency = Number(values.concurrency ?? '8');
@@ -305,7 +301,7 @@ export function parseOptions(args: string[]): Options | undefined {
 
 /** @throws UsageError */
 function namespaceOf(name: string | undefined): string | undefined {
-  if (name !== undefined && !NAMESPACE_NAME.test(name))
+  if (name !== undefined && !isDnsLabel(name))
     throw new UsageError(`--namespace ${name}: it takes the name of a namespace, for example apps`);
   return name;
 }
@@ -313,7 +309,7 @@ function namespaceOf(name: string | undefined): string | undefined {
 /** @throws UsageError */
 function sharedClusterNamespacesOf({ 'shared-cluster-namespaces': given }: Values): Set<string> {
   const names = given?.split(',') ?? [];
-  if (names.every((name) => NAMESPACE_NAME.test(name))) return new Set(names);
+  if (names.every((name) => isDnsLabel(name))) return new Set(names);
   throw new UsageError(
     `--shared-cluster-namespaces ${given ?? ''}: it takes namespaces separated by commas, for example clusters`,
   );
@@ -327,7 +323,7 @@ function defaultServiceAccountOf(values: Values): string | undefined {
   const { 'default-service-account': name, 'act-as-controller': actsAsController = false } = values;
   if (actsAsController && name !== undefined)
     throw new UsageError('--act-as-controller and --default-service-account: use only one of them');
-  if (name !== undefined && !ACCOUNT_NAME.test(name))
+  if (name !== undefined && !isDnsName(name))
     throw new UsageError(
       `--default-service-account ${name}: it takes the name of a ServiceAccount, for example deployer`,
     );

@@ -103,6 +103,8 @@ export interface KubeClientOptions {
   check?: () => Promise<void>;
   /** Default namespace for lists and watches of namespaced kinds; if not set, they cover all namespaces. */
   namespace?: string | undefined;
+  /** Replaces each object that the API server sends. */
+  open?: (object: KubeObject) => KubeObject;
   /** See ApiRequest.maxValues. */
   maxValues?: number;
 }
@@ -160,7 +162,7 @@ export class KubeClient {
       contentType: 'application/apply-patch+yaml',
       signal: options.signal,
     });
-    return { object: response.body as T, created: response.status === 201 };
+    return { object: this.#opened(response.body), created: response.status === 201 };
   }
 
   /** @throws ApiError 409 AlreadyExists if the name is taken */
@@ -181,7 +183,7 @@ export class KubeClient {
       body: options.body ?? object,
       signal: options.signal,
     });
-    return response.body as T;
+    return this.#opened(response.body);
   }
 
   /** @throws ApiError 404 if the object does not exist */
@@ -192,7 +194,7 @@ export class KubeClient {
   ): Promise<T> {
     const path = resourcePath(resource, at.namespace, at.name);
     const response = await this.#send({ method: 'GET', path, signal: options.signal });
-    return response.body as T;
+    return this.#opened(response.body);
   }
 
   /**
@@ -215,7 +217,8 @@ export class KubeClient {
       ...(options.metadataOnly === true ? { accept: METADATA_ONLY.list } : {}),
       signal: options.signal,
     };
-    return listResult<T>(await this.#send(request), resource, describeRequest(request));
+    const list = listResult<T>(await this.#send(request), resource, describeRequest(request));
+    return { ...list, items: list.items.map((item) => this.#opened<T>(item)) };
   }
 
   /** Reads all pages of `limit` items, or of fewer if they are large (pages.ts). */
@@ -251,7 +254,8 @@ export class KubeClient {
     };
     await this.#options.check?.();
     for await (const line of await this.#transport.stream({ ...request, as: this.#options.as })) {
-      yield watchEvent<T>(line, resource, `watch ${request.path}`);
+      const { type, object } = watchEvent<T>(line, resource, `watch ${request.path}`);
+      yield { type, object: this.#opened(object) };
     }
   }
 
@@ -273,7 +277,7 @@ export class KubeClient {
       contentType: PATCH_TYPES[type],
       signal: options.signal,
     });
-    return response.body as T;
+    return this.#opened(response.body);
   }
 
   /**
@@ -320,6 +324,10 @@ export class KubeClient {
     // A pod need not say that its answer is JSON.
     const { body } = await this.#transport.request({ method: 'GET', path: pod + path, as, ...options });
     return typeof body === 'string' ? (JSON.parse(body) as unknown) : body;
+  }
+
+  #opened<T>(body: unknown): T {
+    return (this.#options.open?.(body as KubeObject) ?? body) as T;
   }
 
   #collectionPath(resource: ApiResource, { namespace = this.#options.namespace }: ListOptions): string {

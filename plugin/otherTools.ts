@@ -1,4 +1,5 @@
 import type { FlagName } from './cli/flags.ts';
+import { isDnsName } from '../api/names.ts';
 
 /** A command of helm, flux, argocd or kubectl, and the command lines after `kubectl convoy` that do the same. */
 type Row = readonly [typed: string, instead: readonly string[]];
@@ -180,7 +181,7 @@ export function equivalentsOf(words: readonly string[]): string[] {
       continue;
     const [name = '', number = ''] = words.slice(parts.length);
     // Only a plain name is repeated: another word may be an address with a password.
-    const shown = typed !== 'repo' && /^[a-z0-9][-a-z0-9.]*$/.test(name) ? name : 'NAME';
+    const shown = typed !== 'repo' && isDnsName(name) ? name : 'NAME';
     const version = /^\d+$/.test(number) ? number : 'N';
     return instead.map((line) => `kubectl convoy ${line.replace(/N$/, version).replace('NAME', shown)}`);
   }

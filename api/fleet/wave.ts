@@ -3,6 +3,7 @@ import { type KindDefinition, AGE } from '../kind.ts';
 import { MAX_SIGNALS, MEMBERS_PER_SHARD } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
 import { boolean, integer, list, number, numberMap, object, oneOf, optional, string } from '../schema.ts';
+import { storedFormat } from '../fragments.ts';
 
 /** States of the update of one member. */
 const MEMBER_STATES = ['Waiting', 'Scheduled', 'Converged', 'Failed', 'Unreachable'] as const;
@@ -84,6 +85,7 @@ const member = object('One member.', {
 });
 
 const spec = object('The members and the state of their updates.', {
+  ...storedFormat,
   members: list('The members, grouped by account.', member, { maxItems: MEMBERS_PER_SHARD }),
 });
 

@@ -5,7 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { claimsIn, isClaim, isFromTemplates, objectsNamedBy } from '../../engine/plan/successors.ts';
 import type { LeavingEntry, User } from '../../engine/prune/snapshot.ts';
 import { asUser, isOver } from '../../engine/prune/users.ts';
-import { wasHook } from '../../engine/render/markHook.ts';
+import { wasHook } from '../../engine/objects/markHook.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
 import type { Nearby } from './nearby.ts';
 

@@ -210,6 +210,7 @@ function sameHealth(a: InventoryEntry['health'], b: InventoryEntry['health']): b
   return (
     a?.state === b?.state &&
     a?.message === b?.message &&
+    a?.cause === b?.cause &&
     a?.since === b?.since &&
     a?.unhealthySince === b?.unhealthySince &&
     a?.renderRef === b?.renderRef

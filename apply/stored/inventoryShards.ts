@@ -1,4 +1,5 @@
 import type { InventoryEntry, ReleaseInventorySpec, StoredEntry } from '../../api/inventory.ts';
+import { openedEntries } from '../../engine/migrate/door.ts';
 
 type Common = NonNullable<ReleaseInventorySpec['common']>;
 
@@ -15,13 +16,14 @@ export function entriesOf(
 ): InventoryEntry[] {
   const common = shards.find((shard) => shard?.common !== undefined)?.common;
   const { renderRef = lastApplied, assessedFor = UNKNOWN } = common ?? {};
-  return shards
+  const entries = shards
     .flatMap((shard) => shard?.entries ?? [])
     .map(({ health, ...entry }) => ({
       renderRef,
       ...entry,
       ...(health && { health: { renderRef: assessedFor, ...health } }),
     }));
+  return openedEntries(entries, shards);
 }
 
 /** How entries are stored. Those of shard 0 stay whole, and so all of an inventory with one shard. */

@@ -7,6 +7,7 @@ import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import type { Revision } from '../../engine/revisions/revision.ts';
 import type { SetRecord } from '../../engine/sets/record.ts';
 import { memoryToParse } from '../../kube/transport/jsonSize.ts';
+import { openedGenerated, openedRecord } from '../../engine/migrate/door.ts';
 
 const MAX_RECORD_BYTES = 8 * 1024 * 1024;
 const MAX_REVISION_MEMORY = 256 * 1024 * 1024;
@@ -22,7 +23,7 @@ export async function recordIn(secret: KubeObject): Promise<{ record: SetRecord;
   const digest = atob(data.digest ?? '');
   const packed = Buffer.from(data.record ?? '', 'base64');
   const { text } = await unpackRender({ renderRef: digest, packed }, MAX_RECORD_BYTES);
-  return { record: JSON.parse(text) as SetRecord, digest };
+  return { record: openedRecord(JSON.parse(text) as SetRecord, `Secret ${secret.metadata.name}`), digest };
 }
 
 /** @throws RenderUnreadable */
@@ -30,6 +31,8 @@ export function revisionIn(version: string, text: string): Revision {
   if (memoryToParse(Buffer.from(text)) > MAX_REVISION_MEMORY) throw new RenderUnreadable('it is too large');
   return {
     version,
-    releases: new Map((JSON.parse(text) as Release[]).map((one) => [one.metadata.name, one])),
+    releases: new Map(
+      (JSON.parse(text) as Release[]).map((one) => [one.metadata.name, openedGenerated(one)]),
+    ),
   };
 }

@@ -19,6 +19,7 @@ import { CliProblem, usageProblem } from '../base/problem.ts';
 import { TrackedRequest } from '../follow/request.ts';
 import { type Following, followReleases } from '../session/follow.ts';
 import { shortDigest } from '../text/text.ts';
+import { isEarlier } from '../../engine/migrate/door.ts';
 
 /** A sync request that the controller has not handled yet. */
 export interface Asked {
@@ -61,7 +62,7 @@ export async function requestSync(
 
 /** Whether the controller of a Release checks the revision of a request. An earlier one would ignore it, and apply any. */
 export function checksRevisions({ status }: Release): boolean {
-  return status === undefined || status.format !== undefined;
+  return !isEarlier(status);
 }
 
 function refuseRevision(release: Release, revision: string): void {

@@ -11,6 +11,7 @@ import {
 } from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from './problem.ts';
 import { CONTROLLER_USER, SILENT_WEBHOOK } from '../../engine/admission/registration.ts';
+import { StoredByNewer } from '../../engine/migrate/door.ts';
 
 /** If this variable is set, the stack of an error is printed, too. */
 export const DEBUG = 'CONVOY_DEBUG';
@@ -22,6 +23,7 @@ export function explain(error: unknown): CliProblem {
   if (error instanceof ConnectionError) return connectionProblem(error);
   if (error instanceof ConfigError) return configProblem(error);
   if (error instanceof RenderError) return renderProblem(error);
+  if (error instanceof StoredByNewer) return new CliProblem(error.message, { cause: error });
   if (error instanceof NameError)
     return usageProblem(error.message, 'pass the name of the object, and its namespace with -n');
   if (error instanceof KubeError)

@@ -1,7 +1,7 @@
 // Reads the values of a request of the page. Others can send anything.
-import { NAME_PATTERN } from '../../api/limits.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import { InvalidRequest } from './http.ts';
+import { NAME_PATTERN } from '../../api/names.ts';
 
 const NAME = new RegExp(NAME_PATTERN);
 const MAX_VALUE = 1024;

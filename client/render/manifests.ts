@@ -6,7 +6,8 @@ import type { SourceArchive, SourceFile, TextFile } from '../../engine/source/fi
 import type { FetchedVariables } from '../../engine/source/variables.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import type { BuiltChart, ChartContext } from '../../source/chart/build.ts';
+import type { BuiltChart } from '../../source/chart/build.ts';
+import type { ChartContext } from '../../source/chart/output.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
 import { CliProblem } from '../base/problem.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';

@@ -24,6 +24,7 @@ import { typeAt } from '../../source/survey/reads.ts';
 import { withDownloads } from './fetchContent.ts';
 import type { Session } from '../session/session.ts';
 import type { TurningRed } from '../session/turningRed.ts';
+import { isEarlier } from '../../engine/migrate/door.ts';
 
 const AT_ONCE = 8;
 
@@ -36,10 +37,10 @@ export async function misreadReleases(session: Session, releases: readonly Relea
         fetchTree(downloads, release),
       );
     const look = async (release: Release): Promise<TurningRed> => {
-      const { conditions, format, contentType, lastSuccessful } = release.status ?? {};
+      const { conditions, contentType, lastSuccessful } = release.status ?? {};
       const refused = misreadLines(conditionOf(conditions, 'Ready')?.message ?? '');
       if (lastSuccessful === undefined) return { release, isKnown: true, lines: [] };
-      if (refused.length > 0 || (format !== undefined && contentType !== undefined))
+      if (refused.length > 0 || (!isEarlier(release.status) && contentType !== undefined))
         return { release, isKnown: true, lines: refused };
       const [ofFiles, ofHooks] = await Promise.all([
         kustomizationsOf(release, treeFor).catch(whyUnread),

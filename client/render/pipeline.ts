@@ -5,7 +5,8 @@ import {
   type SourceFile,
   type TextFile,
 } from '../../engine/source/files.ts';
-import type { BuiltChart, ChartContext } from '../../source/chart/build.ts';
+import type { BuiltChart } from '../../source/chart/build.ts';
+import type { ChartContext } from '../../source/chart/output.ts';
 import { chartSteps } from '../../source/chart/steps.ts';
 import { build } from '../../source/pipeline/build.ts';
 import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';

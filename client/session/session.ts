@@ -19,6 +19,7 @@ import { CLIENT_VERSION } from '../base/version.ts';
 import { proxyOf } from '../../kube/transport/route.ts';
 import { overridden, type Overrides } from './overrides.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import { opened as openedObject, refuseNewerObject } from '../../engine/migrate/door.ts';
 
 /** Which cluster to connect to, and as whom; the names are those of kubectl. */
 export interface ConnectionOptions {
@@ -235,7 +236,7 @@ export async function withConnection<T>(
   try {
     return await use({
       transport,
-      client: new KubeClient(transport),
+      client: userClient(transport),
       namespace: options.namespace ?? config.namespace ?? 'default',
       server: config.server,
       kubectlFlags: kubectlFlagsOf(options),
@@ -246,6 +247,16 @@ export async function withConnection<T>(
   } finally {
     await transport.close();
   }
+}
+
+/** A client that gives what Convoy has stored in the current format. Its reads throw StoredByNewer. */
+export function userClient(transport: Transport): KubeClient {
+  return new KubeClient(transport, {
+    open: (object) => {
+      refuseNewerObject(object);
+      return openedObject(object);
+    },
+  });
 }
 
 function kubectlFlagsOf(options: ConnectionOptions): string[] {

@@ -1,5 +1,4 @@
-// Before format 8, a Release without `spec.healthAssessment` was ready whatever its objects did
-// (docs/operation/upgrade-notes.md, "Health and rollouts").
+// Finds the Releases that are only ready because their health has never been assessed, before an upgrade shows that.
 import pMap from 'p-map';
 import { clusterName } from '../../api/clusterRef.ts';
 import { describe } from '../../api/object.ts';

@@ -1,5 +1,6 @@
 import { withoutControls } from '../../api/text.ts';
 import { span } from './span.ts';
+import { characterWidth } from './width.ts';
 
 /**
  * Joins text into one line, separated by semicolons, and replaces characters that could move the cursor, change colors or
@@ -44,19 +45,6 @@ export function ago(time: string | undefined, now: Date): string {
   return age === '-' || age === '<invalid>' ? age : `${age} ago`;
 }
 
-/** Code points that take two columns: East Asian wide and full-width ranges, and emoji (simplified from Unicode TR 11). */
-const WIDE: readonly (readonly [first: number, last: number])[] = [
-  [0x1100, 0x115f],
-  [0x2e80, 0xa4cf],
-  [0xac00, 0xd7a3],
-  [0xf900, 0xfaff],
-  [0xfe30, 0xfe6f],
-  [0xff00, 0xff60],
-  [0xffe0, 0xffe6],
-  [0x1f300, 0x1faff],
-  [0x20000, 0x3fffd],
-];
-const NO_WIDTH = /[\u0300-\u036f\u200b-\u200f\ufe00-\ufe0f]/;
 const ASCII = /^[\x20-\x7e]*$/;
 
 /** The number of terminal columns that a text takes. The text must be the output of `printable`. */
@@ -73,7 +61,7 @@ export function cut(text: string, width: number): string {
   let kept = '';
   let taken = 1;
   for (const character of text) {
-    taken += characterWidth(character);
+    taken += textWidth(character);
     if (taken > width) break;
     kept += character;
   }
@@ -83,13 +71,6 @@ export function cut(text: string, width: number): string {
 /** Fills a text with spaces up to `width` columns. */
 export function pad(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - textWidth(text)));
-}
-
-function characterWidth(character: string): number {
-  const code = character.codePointAt(0) ?? 0;
-  if (code < 0x300) return 1;
-  if (NO_WIDTH.test(character)) return 0;
-  return WIDE.some(([first, last]) => code >= first && code <= last) ? 2 : 1;
 }
 
 /**

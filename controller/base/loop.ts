@@ -10,6 +10,10 @@ import {
   UnexpectedErrors,
   type UnexpectedServices,
 } from './unexpected.ts';
+import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
+import { storeKey } from '../../api/object.ts';
+import { isEarlier, refuseNewerObject, StoredByNewer } from '../../engine/migrate/door.ts';
+import { writeBack } from './writeBack.ts';
 
 /** When an object is reconciled again without a change; never, if this is empty. Times are in milliseconds. */
 export interface Requeue {
@@ -118,11 +122,16 @@ export class ReconcileLoop<T extends Reconciled> {
     const redaction = new Redaction();
     this.#running.set(key, superseded);
     try {
-      const next = await reconciler.reconcile(object, { key, signal, redaction });
+      refuseNewerObject(object);
+      const current = isEarlier(object.status)
+        ? await writeBack(this.#services.home.client, this.#kind, object)
+        : object;
+      const next = await reconciler.reconcile(current, { key, signal, redaction });
       if (next.isPostponed !== true) this.#errors.forget(key);
       this.#requeue(key, next);
     } catch (error) {
       if (signal.aborted) return;
+      if (error instanceof StoredByNewer) return this.#refuse(object, error);
       const failure = { error, signal, redact: (text: string): string => redaction.apply(text) };
       await reconciler.failed(object, error, (details) =>
         this.#errors.report(object, { ...failure, ...details }),
@@ -131,6 +140,19 @@ export class ReconcileLoop<T extends Reconciled> {
     } finally {
       this.#running.delete(key);
     }
+  }
+
+  /** Not even its status is written. */
+  #refuse(object: T, { message }: StoredByNewer): void {
+    const { log, events } = this.#services;
+    log.error({ [this.#kind.toLowerCase()]: storeKey(object) }, message);
+    events.record({
+      regarding: object,
+      type: 'Warning',
+      reason: UNEXPECTED_ERROR,
+      action: 'Reconcile',
+      message,
+    });
   }
 
   /** The only place that turns a result into the next reconcile. */

@@ -5,6 +5,7 @@ import { canonicalJson } from '../../engine/objects/canonical.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { type ApiResource, CUSTOM_RESOURCE_DEFINITIONS } from '../../kube/resource.ts';
 import { isForbidden, unless, unlessGone } from '../../kube/transport/errors.ts';
+import { FORMAT } from '../../api/format.ts';
 
 /** Deletes an object that carries Convoy's finalizer, and removes the finalizer. Not found is fine. */
 export async function removeOwn(client: KubeClient, resource: ApiResource, ref: ObjectName): Promise<void> {
@@ -58,8 +59,9 @@ export async function writeStatus<S extends object, T extends KubeObject & { sta
   client: KubeClient,
   resource: ApiResource,
   object: T,
-  status: S,
+  given: S,
 ): Promise<T | undefined> {
+  const status = { ...given, format: FORMAT };
   if (canonicalJson(object.status ?? {}) === canonicalJson(status)) return undefined;
   const { apiVersion, kind } = object;
   const { name, namespace, uid = '', resourceVersion = '' } = object.metadata;

@@ -14,7 +14,7 @@ import type { Metrics } from './metrics.ts';
 const TOLERATED = { temporary: 4, conflict: 8 };
 
 export interface Reconciled extends KubeObject {
-  status?: { conditions?: Condition[] };
+  status?: { conditions?: Condition[]; format?: number };
 }
 
 export interface UnexpectedServices {

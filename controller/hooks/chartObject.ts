@@ -9,7 +9,7 @@ import { type ChartHook, hookKey } from '../../engine/hooks/chartHook.ts';
 import { HOOK_RUN } from '../../engine/hooks/job.ts';
 import { keptBy, runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 import { outcomeOf } from '../../engine/hooks/outcome.ts';
-import { mayBeNamed, wasHook } from '../../engine/render/markHook.ts';
+import { mayBeNamed, wasHook } from '../../engine/objects/markHook.ts';
 import { findLive } from '../../kube/find.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { isConflict, isNotFound, unless } from '../../kube/transport/errors.ts';

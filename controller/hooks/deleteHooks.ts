@@ -47,7 +47,7 @@ export async function withDeleteHooks(
   if (hooks.length === 0) return await deleteObjects();
   const runner = new HookRunner(run, hooks, { renderRef, revision });
   const fresh = beginSync(hooks, { renderRef, request: requestOf(release) }, runner.now);
-  runner.record = hasDeleteHooks(release) ? continued(runner.record, fresh) : fresh;
+  runner.edit((record) => (hasDeleteHooks(release) ? continued(record, fresh) : fresh));
   await runner.observe();
   return (
     (await runPhase(runner, release, 'preDelete')) ??
@@ -82,7 +82,7 @@ async function runPhase(
   await runner.store();
   if (due.next === 'passed') return undefined;
   if (due.next !== 'failed') {
-    const { message, dueAt } = runner.waitFor(due.status);
+    const { message, dueAt } = runner.haltFor(due.status);
     return { message, resume: 'event', dueAt };
   }
   return { message: deleteFailureText(release, due.status), resume: 'event' };

@@ -30,9 +30,12 @@ export const STUCK_CHECK_MS = 10_000;
 /** When to try again to create a Job that the API server rejected for now (ms). */
 const RETRY_MS = 2_000;
 
-/** Runs hooks one after another, and keeps their record in the status. Nothing blocks here. */
+/**
+ * Runs hooks one after another, and keeps their record in the status. Nothing blocks here: each reconcile calls `observe` for the hooks
+ * that run, then `advance`, and ends with `haltFor` if a hook is still running.
+ */
 export class HookRunner {
-  record: HookRecord;
+  #record: HookRecord;
   readonly hooks: readonly Hook[];
   readonly #run: ReleaseRun;
   readonly #render: RenderId;
@@ -43,7 +46,16 @@ export class HookRunner {
     this.#run = run;
     this.#render = render;
     this.hooks = hooks;
-    this.record = { sync: status.hookSync, hooks: status.hooks ?? [] };
+    this.#record = { sync: status.hookSync, hooks: status.hooks ?? [] };
+  }
+
+  get record(): HookRecord {
+    return this.#record;
+  }
+
+  /** Changes the record in memory. `store` writes it. */
+  edit(change: (record: HookRecord) => HookRecord): void {
+    this.#record = change(this.#record);
   }
 
   get now(): string {
@@ -52,122 +64,104 @@ export class HookRunner {
 
   /** Skips the hooks of these phases that have not started. */
   skip(phases: readonly HookPhase[], why: string): void {
-    this.record = skipPending(this.record, phases, why);
+    this.#record = skipPending(this.#record, phases, why);
   }
 
   /** Updates the record of running hooks. */
   async observe(isOwn: (status: HookStatus) => boolean = () => true): Promise<void> {
-    if (this.record.sync?.ended === true) return;
-    for (const status of this.record.hooks.filter(({ state }) => state === 'Running'))
+    if (this.#record.sync?.ended === true) return;
+    for (const status of this.#record.hooks.filter(({ state }) => state === 'Running'))
       if (isOwn(status)) await this.#check(status);
-    for (const status of this.record.hooks.filter(({ runsOn }) => runsOn))
-      this.record = withHook(this.record, await lookAtOverdue(this.#run, status));
+    for (const status of this.#record.hooks.filter(({ runsOn }) => runsOn))
+      this.#record = withHook(this.#record, await lookAtOverdue(this.#run, status));
   }
 
   /**
    * Runs the hooks of a phase as far as possible now.
-   * @param mayStart holds a hook back if it returns false
+   * @param whyNot holds a hook back, with that message
    * @returns what the phase has come to: `start` if that hook is held back
    */
   async advance(
     phase: Exclude<HookPhase, 'syncFailed'>,
-    mayStart: (hook: Hook) => boolean = () => true,
+    whyNot?: (hook: Hook) => string | undefined,
   ): Promise<NextHook> {
-    while (!hasPassed(this.record, phase)) {
-      const due = nextHook(this.record, this.hooks, phase);
-      if (due.next === 'wait' || (due.next === 'start' && !mayStart(due.hook))) return due;
-      if (due.next === 'start') {
-        await this.start(due.status, due.hook);
-        continue;
+    while (!hasPassed(this.#record, phase)) {
+      const due = nextHook(this.#record, this.hooks, phase);
+      if (due.next === 'wait') return due;
+      if (due.next !== 'start') {
+        await this.deleteSpent(phase, { isOver: phase !== 'preSync' && phase !== 'postSync' });
+        if (due.next === 'passed') this.#record = pass(this.#record, phase);
+        return due;
       }
-      await this.deleteSpent(phase, { isOver: phase !== 'preSync' && phase !== 'postSync' });
-      if (due.next === 'passed') this.record = pass(this.record, phase);
-      return due;
+      const message = whyNot?.(due.hook);
+      if (message !== undefined) {
+        this.#record = withHook(this.#record, { ...due.status, message });
+        return due;
+      }
+      await this.start(due.status, due.hook);
     }
     return { next: 'passed' };
   }
 
-  /** Like `advance`. @param whyNot holds a hook back, with that message @throws Halt `WaitingForHook` while one runs */
-  async run(
-    phase: Exclude<HookPhase, 'syncFailed'>,
-    whyNot: (hook: Hook) => string | undefined = () => undefined,
-  ): Promise<NextHook> {
-    const due = await this.advance(phase, (hook) => whyNot(hook) === undefined);
-    if (due.next === 'wait') throw this.waitFor(due.status);
-    if (due.next === 'start')
-      this.record = withHook(this.record, { ...due.status, message: whyNot(due.hook) ?? '' });
-    return due;
-  }
-
   /** Writes the name of the Job to the status before it creates the Job, so that an interruption cannot cause a second one. */
   async start({ phase, name, namespace, object }: HookStatus, hook: Hook): Promise<void> {
-    const { sync } = this.record;
+    const { sync } = this.#record;
     if (sync === undefined) return;
     const what =
       object === undefined
         ? { job: hookJobName(hook, this.#run.release, sync) }
         : { object, ...(object.kind === 'Job' && { job: name }) };
     const running: HookStatus = { phase, name, namespace, state: 'Running', ...what, startedAt: this.now };
-    this.record = withHook(this.record, running);
+    this.#record = withHook(this.#record, running);
     await this.store();
     await this.#check(running);
   }
 
   /** Ends the reconcile until a running hook changes or times out, or until `latestAt`. */
-  waitFor(status: HookStatus, latestAt = Infinity): Halt {
-    const hook = this.#hookOf(status);
-    const startedAt = Date.parse(status.startedAt ?? this.now);
-    // If the hook of a chart is gone from the render, its object has the timeout, as soon as the watch has seen it.
-    const live = this.#run.services.hookJobs.lastSeen(status.uid ?? '');
-    const usualAt =
-      status.object === undefined ? Infinity : startedAt + chartTimeoutMs(live, this.#run.release.spec);
-    const dueAt =
-      hook === undefined ? (usualAt > Date.parse(this.now) ? usualAt : Infinity) : startedAt + hook.timeoutMs;
+  haltFor(status: HookStatus, latestAt = Infinity): Halt {
     const how = status.message === undefined ? '' : `: ${status.message}`;
-    return this.wait(
-      `${textOf(status)} runs (${objectOf(status)})${how}`,
-      [status],
-      Math.min(dueAt, latestAt),
-    );
+    const dueAt = Math.min(this.#timeoutOf(status), latestAt);
+    return hookHalt(this.#run, `${textOf(status)} runs (${objectOf(status)})${how}`, {
+      awaited: [status],
+      dueAt,
+    });
   }
 
-  wait(message: string, awaited: readonly HookStatus[], dueAt: number): Halt {
-    const { hookJobs, now } = this.#run.services;
-    const pauses = awaited.map(({ uid }) => {
-      if (uid === undefined) return RETRY_MS;
-      return hookJobs.isFollowed(uid) ? Infinity : UNWATCHED_INTERVAL_MS;
-    });
-    const requeueAt = now().getTime() + Math.min(...pauses);
-    return new Halt(message, {
-      reason: 'WaitingForHook',
-      resume: 'event',
-      dueAt: Math.min(dueAt, requeueAt),
-    });
+  /** When a running hook times out; Infinity if that is not known. */
+  #timeoutOf(status: HookStatus): number {
+    const hook = this.#hookOf(status);
+    const startedAt = Date.parse(status.startedAt ?? this.now);
+    if (hook !== undefined) return startedAt + hook.timeoutMs;
+    if (status.object === undefined) return Infinity;
+    // If the hook of a chart is gone from the render, its object has the timeout, as soon as the watch has seen it.
+    const live = this.#run.services.hookJobs.lastSeen(status.uid ?? '');
+    const end = startedAt + chartTimeoutMs(live, this.#run.release.spec);
+    return end > Date.parse(this.now) ? end : Infinity;
   }
 
   /** Writes the hooks and leaves everything else of the stored status as it is. */
   async store(): Promise<void> {
     const { stored } = this.#run;
-    await stored.write(withHooks(stored.release.status ?? {}, this.record));
+    await stored.write(withHooks(stored.release.status ?? {}, this.#record));
   }
 
   /** Another render may have a lifecycle hook of the same name. That must neither create the Job of this one, nor shorten its timeout. */
   #hookOf(status: HookStatus): Hook | undefined {
-    const isOfOtherRender = this.record.sync?.renderRef !== this.#render.renderRef;
+    const isOfOtherRender = this.#record.sync?.renderRef !== this.#render.renderRef;
     if (isOfOtherRender && status.object === undefined && status.phase !== 'syncFailed') return undefined;
     return this.hooks.find((candidate) => isSameHook(candidate, status));
   }
 
   /** Checks a hook. Its result is stored before its Job may be deleted. */
   async #check(status: HookStatus): Promise<void> {
-    const { sync } = this.record;
+    const { sync } = this.#record;
     if (sync === undefined) return;
     const hook = this.#hookOf(status);
     const asked = sync.request === undefined ? 'NewRender' : 'SyncRequest';
     const reason = status.phase === 'syncFailed' ? (sync.failure?.reason ?? '') : asked;
     const trigger: HookTrigger = { renderRef: sync.renderRef, revision: this.#render.revision, reason };
     const seen = await lookAtHook(status, { run: this.#run, hook, sync, trigger });
-    this.record = withHook(this.record, seen);
+    this.#record = withHook(this.#record, seen);
     if (seen.state === 'Running') return;
     await this.store();
     if (seen.uid !== undefined) this.#run.services.hookJobs.unfollow(seen.uid);
@@ -184,7 +178,7 @@ export class HookRunner {
 
   /** At the end of a phase, since later hooks may need the objects of earlier ones. `isOver`: no other phase follows. */
   async deleteSpent(phase: HookStatus['phase'], { isOver } = { isOver: true }): Promise<void> {
-    const own = this.record.hooks.filter((status) => status.phase === phase);
+    const own = this.#record.hooks.filter((status) => status.phase === phase);
     if (own.some(({ state }) => state === 'Running')) return;
     for (const status of own.filter(isSpent).toReversed()) {
       const { chart } = this.hooks.find((hook) => isSameHook(hook, status)) ?? {};
@@ -192,7 +186,21 @@ export class HookRunner {
       await deleteChartObject(this.#run.services, status);
       const { object } = status;
       if (object !== undefined)
-        this.record = withHook(this.record, { ...status, object: { ...object, deleted: true } });
+        this.#record = withHook(this.#record, { ...status, object: { ...object, deleted: true } });
     }
   }
+}
+
+/** Ends the reconcile until one of the awaited hooks changes, or until `dueAt`. */
+export function hookHalt(
+  { services: { hookJobs, now } }: ReleaseRun,
+  message: string,
+  { awaited = [], dueAt = Infinity }: { awaited?: readonly HookStatus[]; dueAt?: number },
+): Halt {
+  const pauses = awaited.map(({ uid }) => {
+    if (uid === undefined) return RETRY_MS;
+    return hookJobs.isFollowed(uid) ? Infinity : UNWATCHED_INTERVAL_MS;
+  });
+  const requeueAt = now().getTime() + Math.min(...pauses);
+  return new Halt(message, { reason: 'WaitingForHook', resume: 'event', dueAt: Math.min(dueAt, requeueAt) });
 }

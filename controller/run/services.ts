@@ -33,6 +33,7 @@ import type { Heirs } from '../deletion/heirs/heirs.ts';
 import type { Notifier } from '../base/notifier.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
 import { type Uses } from '../base/uses.ts';
+import { defined } from '../../engine/objects/value.ts';
 
 /** The dependencies of a reconcile. Everything outside the process is reached through them. */
 export interface Services {
@@ -83,6 +84,8 @@ export interface Services {
   watchFault: (fault: ReflectorFault) => void;
   log: Log;
   now: () => Date;
+  /** For `status.defaultAccount`. */
+  defaultAccount?: string | undefined;
   /** For `status.lease`. */
   lease: string;
   /** Set if the controller only runs for one command. It then adds no finalizer, since nothing would remove it. */
@@ -116,10 +119,10 @@ export interface LocalCommand extends Omit<LocalRun, 'transport' | 'discovery' |
 
 /** The fields of a status that say who has written it. */
 export function signatureOf(
-  { lease, command }: Pick<Services, 'lease' | 'command'>,
+  { lease, command, defaultAccount }: Pick<Services, 'lease' | 'command' | 'defaultAccount'>,
   release: Release,
-): Pick<ReleaseStatus, 'lease' | 'local'> {
-  if (command === undefined) return { lease };
+): Pick<ReleaseStatus, 'lease' | 'local' | 'defaultAccount'> {
+  if (command === undefined) return defined({ lease, defaultAccount });
   const { namespace, name } = commandLeaseOf(release);
   return { lease: `${namespace}/${name}`, local: { at: command.startedAt } };
 }

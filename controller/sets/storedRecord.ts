@@ -11,6 +11,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import { Halt } from '../base/halt.ts';
+import { FORMAT } from '../../api/format.ts';
 
 const TYPE = 'convoy.kumodo.io/set-record';
 
@@ -42,7 +43,7 @@ export class StoredRecord {
   /** Sends no request if nothing changes. @param record undefined deletes it. @returns whether it has changed */
   async put(record: SetRecord | undefined): Promise<boolean> {
     const before = await this.#current();
-    const text = record && JSON.stringify(record);
+    const text = record && JSON.stringify({ format: FORMAT, ...record });
     const digest = text && digestOf(text);
     if (digest === before.digest) return false;
     const writing = this.#write(text, before.resourceVersion);

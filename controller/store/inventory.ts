@@ -17,6 +17,8 @@ import { removeOwn } from '../base/own.ts';
 import { findLive } from '../../kube/find.ts';
 import { isRestoredShard, releaseOfShard } from './inventoryEdits.ts';
 import { Uses } from '../base/uses.ts';
+import { FORMAT } from '../../api/format.ts';
+import { refuseNewer } from '../../engine/migrate/door.ts';
 
 /** One shard as it was last read or written. */
 export interface InventoryShard {
@@ -268,9 +270,11 @@ export class InventoryStore {
 
   async #writeAll(inventory: Inventory, checkpoint: string | undefined): Promise<void> {
     const shards = place(inventory.entries(), this.#shards);
-    const specs = shardSpecs(shards).map((spec, index) =>
-      index === 0 && checkpoint !== undefined ? { ...spec, checkpoint } : spec,
-    );
+    const specs = shardSpecs(shards).map((spec, index) => ({
+      ...spec,
+      format: FORMAT,
+      ...(index === 0 && checkpoint !== undefined && { checkpoint }),
+    }));
     const existing = this.#shards.length;
     await pMap(specs.slice(1, existing), (spec, index) => this.#put(index + 1, spec), {
       concurrency: CONCURRENT_WRITES,
@@ -370,5 +374,6 @@ function lastUsed(shards: InventoryEntry[][]): number {
 }
 
 function shardOf({ metadata, spec }: ReleaseInventory): InventoryShard {
+  refuseNewer(spec, `ReleaseInventory ${metadata.name}`);
   return { resourceVersion: metadata.resourceVersion ?? '', spec };
 }

@@ -5,10 +5,10 @@ import { objectsOfPlan, type PlannedObject, type PlannedWave } from '../../engin
 import type { HealthOf } from '../../engine/status/renderHealth.ts';
 import { WaveEntries } from '../../engine/status/waveEntries.ts';
 import { Halt, isHold } from '../base/halt.ts';
-import { applyFailure, stopOf } from '../base/haltOf.ts';
+import { applyFailure, haltOf } from '../base/haltOf.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { Backends } from './backends.ts';
-import { type GateInput, holdBefore, passGate } from './gate.ts';
+import { closedGate, type GateInput, holdBefore } from './gate.ts';
 import type { Change } from './object.ts';
 import { Prerequisites } from './prerequisites.ts';
 import { purge } from '../deletion/objects/purge.ts';
@@ -63,9 +63,12 @@ export async function applyWaves(
   // Without an attempt, this only corrects drift.
   const isUnderWay = run.stored.release.status?.attempt !== undefined;
   const plan = isUnderWay ? withSettingsFirst(await withRestarts(run, current)) : current.plan;
-  const application = new Application(run, { ...current, plan }, options);
-  const stop = await stopOf(application.applyAll(), run.signal);
-  return application.result(stop);
+  return await new Application(run, { ...current, plan }, options).applyAll();
+}
+
+interface Blocked {
+  wave: number;
+  by: Halt;
 }
 
 /** One application of a render, and what it has done so far. */
@@ -80,8 +83,8 @@ class Application {
   readonly #withoutBackend: PlannedObject[] = [];
   /** Errors of objects whose Namespace is being deleted. */
   readonly #inTerminatingNamespace: ApplyError[] = [];
-  /** The wave that is being applied, or that waits. */
-  #wave: number | undefined;
+  /** The waits are watched in the background, which closes them. */
+  #isWatching = false;
 
   constructor(run: ReleaseRun, current: CurrentRender, options: ApplyOptions) {
     const { target, watchFault } = run.services;
@@ -96,42 +99,53 @@ class Application {
     };
   }
 
-  /** @throws Halt if not all waves are applied */
-  async applyAll(): Promise<void> {
-    const { waves } = this.#current.plan;
-    let isWatching = false;
-    try {
-      for (const [index, wave] of waves.entries()) {
-        const next = waves[index + 1];
-        this.#wave = wave.number;
-        passGate(this.#gate, wave, waves[index - 1]);
-        const waiting = await this.#apply(wave);
-        if (waiting.length > 0) {
-          isWatching = watchInBackground(this.#run, waiting, this.#waits);
-          throw holdBefore(this.#gate, waitsFor(wave, waiting, this.#waits), { wave, next });
-        }
-        if (this.#inTerminatingNamespace.length > 0) continue;
-        await this.#purge(wave, next);
-        this.#entries.completed(wave, this.#run.services.now());
-      }
-    } finally {
-      if (!isWatching) close(this.#waits);
-    }
-  }
-
-  result(stop: Halt | undefined): AppliedWaves {
-    // Gates and stages would never open for objects whose Namespace is being deleted.
-    const isInVain = stop === undefined || stop.stage === undefined || stop.reason === 'WaveFailed';
-    const isTerminating = this.#inTerminatingNamespace.length > 0 && isInVain;
-    const end = isTerminating ? applyFailure(this.#inTerminatingNamespace) : stop;
-    const wave = this.#wave;
+  async applyAll(): Promise<AppliedWaves> {
+    const blocked = await this.#firstBlocked().finally(() => this.#isWatching || close(this.#waits));
     return {
       changes: this.#changes,
       withoutBackend: this.#withoutBackend,
       waves: this.#entries.entries,
-      ...(end && { stop: end }),
-      ...(end && wave !== undefined && { stoppedAt: { wave, reason: end.reason } }),
+      ...(blocked && { stop: blocked.by, stoppedAt: { wave: blocked.wave, reason: blocked.by.reason } }),
     };
+  }
+
+  /** Applies each wave that nothing blocks. */
+  async #firstBlocked(): Promise<Blocked | undefined> {
+    const { waves } = this.#current.plan;
+    for (const [index, wave] of waves.entries()) {
+      const [previous, next] = [waves[index - 1], waves[index + 1]];
+      const halt = closedGate(this.#gate, wave, previous) ?? (await this.#complete(wave, next));
+      const by = halt !== undefined || next === undefined ? this.#cause(halt) : undefined;
+      if (by !== undefined) return { wave: wave.number, by };
+    }
+    return undefined;
+  }
+
+  /** Applies and purges one wave. @returns what blocks the next one */
+  async #complete(wave: PlannedWave, next: PlannedWave | undefined): Promise<Halt | undefined> {
+    try {
+      const waiting = await this.#apply(wave);
+      if (waiting.length > 0) {
+        this.#isWatching = watchInBackground(this.#run, waiting, this.#waits);
+        return holdBefore(this.#gate, waitsFor(wave, waiting, this.#waits), { wave, next });
+      }
+      if (this.#inTerminatingNamespace.length > 0) return undefined;
+      const hold = await purge(this.#run, this.#current, next, this.#options.healthOf).catch(asHold);
+      if (hold !== undefined) return holdBefore(this.#gate, hold, { wave, next });
+      this.#entries.completed(wave, this.#run.services.now());
+      return undefined;
+    } catch (error) {
+      this.#run.signal.throwIfAborted();
+      return haltOf(error);
+    }
+  }
+
+  /** Gates and stages would never open for objects whose Namespace is being deleted, so those are the cause then. */
+  #cause(halt: Halt | undefined): Halt | undefined {
+    const isInVain = halt?.stage === undefined || halt.reason === 'WaveFailed';
+    return this.#inTerminatingNamespace.length > 0 && isInVain
+      ? applyFailure(this.#inTerminatingNamespace)
+      : halt;
   }
 
   async #apply(wave: PlannedWave): Promise<WaitingObject[]> {
@@ -146,14 +160,11 @@ class Application {
       this.#inTerminatingNamespace.push(...applier.objects.inTerminatingNamespace);
     }
   }
+}
 
-  async #purge(wave: PlannedWave, next: PlannedWave | undefined): Promise<void> {
-    try {
-      await purge(this.#run, this.#current, next, this.#options.healthOf);
-    } catch (error) {
-      throw isHold(error) ? holdBefore(this.#gate, error, { wave, next }) : error;
-    }
-  }
+function asHold(error: unknown): Halt {
+  if (!isHold(error)) throw error;
+  return error;
 }
 
 function gateInput(

@@ -27,15 +27,6 @@ export interface GateInput {
 const UNWATCHED_INTERVAL_MS = 10_000;
 
 /**
- * Lets a wave pass if the one before it is healthy (docs/reference/waves.md, "Gates").
- * @throws Halt `WaitingForWaveHealth` until it is; `WaveFailed` if it did not become healthy in time
- */
-export function passGate(input: GateInput, wave: PlannedWave, previous: PlannedWave | undefined): void {
-  const closed = closedGate(input, wave, previous);
-  if (closed !== undefined) throw closed;
-}
-
-/**
  * Objects that wait inside a wave do not stop the clock of the gate behind it.
  * @returns the hold, due when that gate times out; `WaveFailed`, with what the wave waits for, if it has
  */
@@ -54,8 +45,11 @@ export function holdBefore(
   return new Halt(`${closed.message}\n${hold.message}`, { reason, stage, resume, dueAt, failure, summary });
 }
 
-/** @returns why the wave is not applied; undefined if it is */
-function closedGate(
+/**
+ * A wave passes if the one before it is healthy (docs/reference/waves.md, "Gates").
+ * @returns `WaitingForWaveHealth` until it is, and `WaveFailed` if it did not become healthy in time
+ */
+export function closedGate(
   input: GateInput,
   wave: PlannedWave,
   previous: PlannedWave | undefined,

@@ -2,11 +2,11 @@
 import { DASHBOARD_USER, PERSON_FIELD } from '../../api/dashboard.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import type { Confinement, Session } from '../../client/session/session.ts';
-import { KubeClient } from '../../kube/client.ts';
 import { connect } from '../../kube/config/config.ts';
 import type { ConnectionConfig } from '../../kube/transport/connection.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import { userClient } from '../../client/session/session.ts';
 
 /** Where the servers that tenants name may be, as plain data. */
 export type NetworkRules = Record<keyof Confinement, { local: boolean; only?: string[] | undefined }>;
@@ -61,7 +61,7 @@ export function sessionAs(home: Home, { name, groups }: Identity): Session {
     close: () => Promise.resolve(),
   };
   return {
-    ...{ transport, server, client: new KubeClient(transport), confined: confinement(home.networks) },
+    ...{ transport, server, client: userClient(transport), confined: confinement(home.networks) },
     ...{ namespace: 'default', kubectlFlags: [], config: { server }, opened: { options: NO_FLAGS, env: {} } },
   };
 }

@@ -1,7 +1,7 @@
 import { quote } from '../objects/syntax.ts';
+import { isDnsName } from '../../api/names.ts';
 
 const NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
-const PREFIX = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
 const MAX_QUOTED = 80;
 
 /** Describes a valid key of a label or annotation. */
@@ -17,7 +17,7 @@ export function keyProblem(key: string): string | undefined {
   const parts = key.split('/');
   const name = parts.pop() ?? '';
   const [prefix, ...more] = parts;
-  const good = NAME.test(name) && more.length === 0 && (prefix === undefined || PREFIX.test(prefix));
+  const good = NAME.test(name) && more.length === 0 && (prefix === undefined || isDnsName(prefix));
   return good ? undefined : `${quote(key, MAX_QUOTED)} is not a valid key: write ${KEY}`;
 }
 

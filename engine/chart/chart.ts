@@ -30,18 +30,20 @@ export class ChartRejected extends RenderError {
  * Splits the output of `helm template` by the templates that it names.
  * @param chart its files. Of one in `crds/`, helm only names the first document, and the others may have such a comment of their own
  */
-export function splitByTemplate(output: string, chart: readonly SourceFile[] = []): TextFile[] {
+export function splitByTemplate(
+  output: string,
+  chart: readonly SourceFile[] = [],
+  mark?: (document: string, path: string) => Partial<TextFile>,
+): TextFile[] {
   const crds = chart
     .filter((file) => /(?:^|\/)crds\//.test(file.path))
     .flatMap((file) => documentsIn(textOf(file)));
   const copied = new Set(crds.filter((document) => HEADER.test(document)).map((document) => document.trim()));
-  const files = new Map<string, { path: string; formerPath?: string; documents: string[] }>();
+  const files = new Map<string, { path: string; documents: string[] }>();
   let path = 'helm template';
-  let formerPath = path;
   for (const document of documentsIn(output)) {
     if (!isInCrds(path) || !copied.has(document.trim())) path = HEADER.exec(document)?.[1] ?? path;
-    formerPath = /^\s*# Source: (\S+)$/m.exec(document)?.[1] ?? formerPath;
-    const names = { path, ...(isInCrds(formerPath) !== isInCrds(path) && { formerPath }) };
+    const names = { path, ...mark?.(document, path) };
     files
       .getOrInsertComputed(JSON.stringify(names), () => ({ ...names, documents: [] }))
       .documents.push(document);

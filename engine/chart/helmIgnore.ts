@@ -1,4 +1,4 @@
-import { matchesName, type NamePattern, namePatternOf } from '../source/pathPatterns.ts';
+import { matchesName, type NamePattern, namePatternOf } from '../objects/patterns.ts';
 import { withFoldersAbove } from '../source/paths.ts';
 
 /** Whether helm leaves a path out, by the text of a `.helmignore`. The path is relative to the chart. */

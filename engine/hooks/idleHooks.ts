@@ -18,7 +18,5 @@ export function idleDeleteHooks({ hooks }: Pick<Plan, 'hooks'>, release: Release
   const idle = hooks.filter(({ object }) => runsToEnd(keyOf(object)) && isIdleHook(object, release));
   const names = [...new Set(idle.map(({ object }) => describe(keyOf(object))))];
   if (names.length === 0) return [];
-  return [
-    `${firstLines(names, 3).join(', ')}: delete hooks run only with spec.content.helm.deleteHooks: true`,
-  ];
+  return [`${firstLines(names, 3).join(', ')}: delete hooks run only with spec.content.deleteHooks: true`];
 }

@@ -1,11 +1,11 @@
 // The limits that projects and cluster Secrets put on an Application (docs/guides/import.md, "Protections and logins").
 import type { KubeObject } from '../../api/object.ts';
-import { globMatches } from '../mutations/target.ts';
 import { textAt } from '../objects/pointer.ts';
 import { settingsIn } from './argoLogins.ts';
 import { Fields, type Finding } from './fields.ts';
 import type { Foreign, Surroundings } from './imported.ts';
 import { TOKEN } from './sets/placeholders.ts';
+import { globMatches } from '../objects/patterns.ts';
 
 const ACCOUNT =
   'the handover grants cluster-admin: set serviceAccountName to an account with the same limits (docs/operation/tenancy.md)';

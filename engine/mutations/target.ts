@@ -1,32 +1,6 @@
 import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
 import type { Mutation } from '../../api/release.ts';
-
-/**
- * Whether a glob matches the whole text: `*` stands for any number of characters, `?` for exactly one. Backtracking
- * only to the last `*` is sufficient and limits the time to pattern × text steps.
- */
-export function globMatches(pattern: string, text: string): boolean {
-  const wanted = Array.from(pattern);
-  const given = Array.from(text);
-  let at = 0;
-  let read = 0;
-  let star: { at: number; read: number } | undefined;
-  while (read < given.length) {
-    if (wanted[at] === '*') {
-      star = { at: ++at, read };
-    } else if (wanted[at] === '?' || wanted[at] === given[read]) {
-      at++;
-      read++;
-    } else if (star !== undefined) {
-      read = ++star.read;
-      at = star.at;
-    } else {
-      return false;
-    }
-  }
-  while (wanted[at] === '*') at++;
-  return at === wanted.length;
-}
+import { globMatches } from '../objects/patterns.ts';
 
 /** A Kubernetes label selector (metav1.LabelSelector), or the equivalent for annotations. */
 export interface Selector {

@@ -2,10 +2,10 @@ import type { KubeObject } from '../../api/object.ts';
 import { isMap } from './value.ts';
 import { quote } from './syntax.ts';
 import type { ChartRender } from '../../api/release.ts';
+import { isDnsLabel } from '../../api/names.ts';
 
 const GROUP_VERSION = /^(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?\/)?[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/;
 const KIND = /^[A-Za-z][A-Za-z0-9]*$/;
-const NAMESPACE = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
 /** Accepts every name that is valid in an API path; the API server checks the specific rules of each kind. */
 const NAME = /^(?!\.{1,2}$)[^/%\s\u0000-\u001f]{1,253}$/;
 /** Roles and their bindings are often named after groups of users, which have spaces. */
@@ -49,7 +49,7 @@ function* checkMetadata(metadata: Record<string, unknown>, names: RegExp): Gener
     yield* checkText('metadata.name', name, names);
   }
   if (isSet(namespace)) {
-    yield* checkText('metadata.namespace', namespace, NAMESPACE);
+    yield* checkText('metadata.namespace', namespace, { test: isDnsLabel });
   }
   yield* checkTexts('metadata.labels', metadata['labels']);
   yield* checkTexts('metadata.annotations', metadata['annotations']);
@@ -59,7 +59,7 @@ function isSet(value: unknown): boolean {
   return value !== undefined && value !== null && value !== '';
 }
 
-function* checkText(field: string, value: unknown, pattern: RegExp): Generator<ObjectFinding> {
+function* checkText(field: string, value: unknown, pattern: Pick<RegExp, 'test'>): Generator<ObjectFinding> {
   if (!isSet(value)) {
     yield [`${field} is missing`, 'add it'];
   } else if (typeof value !== 'string') {

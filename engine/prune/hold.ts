@@ -28,10 +28,10 @@ export interface Hold extends Waiting {
   inDeletion: 'leave at once' | 'leave at the limit' | 'delete at the limit';
 }
 
-/** What the same decision says about other objects. */
+/** What is known to stay in the same decision. */
 export interface Fates {
-  verdictOn(entry: LeavingEntry): LeavingVerdict;
-  /** Unlike the verdict, it is `leave` for an object that is never deleted. */
+  waitOf(entry: LeavingEntry): Wait | undefined;
+  /** It is also `leave` for an object that is never deleted. */
   fateOf(entry: LeavingEntry): LeavingVerdict['is'];
   /** The first of the leaving objects with one of these UIDs. */
   entryAmong(uids: readonly string[]): LeavingEntry | undefined;

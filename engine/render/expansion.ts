@@ -1,4 +1,4 @@
-import { matchesWithClasses } from '../source/pathPatterns.ts';
+import { matchesWithClasses } from '../objects/patterns.ts';
 
 /** Variable values by name. */
 export type Variables = ReadonlyMap<string, string>;

@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { problem } from '../objects/errors.ts';
 import { isMap, isRawNumber } from '../objects/value.ts';
 import { entriesOf, folded, type Kustomization } from './kustomization.ts';
+import { isDnsName } from '../../api/names.ts';
 
 type Values = Record<string, unknown>;
 
@@ -80,7 +81,7 @@ function readEntry(entry: Values, home: string, where: string): ChartEntry {
     );
   if (name === undefined) throw problem(where, 'it has no name', 'add that of the chart');
   // It becomes an argument of helm.
-  if (!/^[a-z\d][a-z\d.-]{0,52}$/.test(releaseName))
+  if (releaseName.length > 53 || !isDnsName(releaseName))
     throw problem(
       where,
       'the name of its release is not valid',

@@ -7,7 +7,7 @@ import { type RenderProblem, unlessInvalid } from '../objects/errors.ts';
 import { helmPhasesOf, listIn } from '../objects/helmAnnotations.ts';
 import { contentTypeOf, type KnownType } from '../source/contentType.ts';
 import { parseYaml, type YamlDocument } from '../yaml/yaml.ts';
-import { DELETE, ROLLBACK, SYNC } from './helmPhases.ts';
+import { DELETE, ROLLBACK, SYNC } from '../objects/helmPhases.ts';
 import { isKustomization } from './toObjects.ts';
 import { manifestText } from '../source/encoding.ts';
 import type { SourceFile } from '../source/files.ts';

@@ -12,6 +12,7 @@ import { Budget, BudgetError } from './budget.ts';
 import { ExpansionError } from './errors.ts';
 import { markOfSet } from '../source/fetches.ts';
 import { valueAt } from '../objects/pointer.ts';
+import { isDnsName } from '../../api/names.ts';
 
 /** A generator with its expressions replaced. */
 export type Query = Omit<SetGenerator, 'as'>;
@@ -219,7 +220,7 @@ function releaseOf(
   ];
   if (other !== undefined)
     throw new ExpansionError(`spec.template.${other}: a set does not write this field: remove it`);
-  if (typeof name !== 'string' || !NAME.test(name))
+  if (typeof name !== 'string' || !isDnsName(name))
     throw new ExpansionError(
       `spec.template.metadata.name: ${typeof name === 'object' ? 'a list or a map' : JSON.stringify(name)} is no name of an object: normalize(TEXT) makes one`,
     );
@@ -254,5 +255,3 @@ function releaseOf(
     },
   };
 }
-
-const NAME = /^[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?$/;

@@ -1,4 +1,4 @@
-// A Release reads its ConfigMaps itself until its set has a Fleet, and did so always in format 7. Pinning what it reads anyway changes
+// A Release reads its ConfigMaps itself until its set has a Fleet. Pinning what it reads anyway changes
 // nothing in it, so that needs no rollout.
 import type { Release } from '../../api/release.ts';
 import { digestOf } from '../revisions/revision.ts';

@@ -2,13 +2,11 @@ import type { Release } from '../../api/release.ts';
 import { asGenerated, digestOf } from '../revisions/revision.ts';
 import { type Change, digestsOf, isSameContent, type Ledger } from './record.ts';
 import { nameOf, outcomeOf, type SetFacts } from './situation.ts';
-import { fromFleet } from './legacy/fleetOfFormat4.ts';
-import { fromFormat7 } from './legacy/recordOfFormat7.ts';
+import { fromFleet } from './fromFleet.ts';
 
-/** The stored record. A set without one makes it from what exists: its Releases, and a Fleet of format 4. */
+/** The stored record. A set without one makes it from what exists: its Releases, and its Fleet. */
 export function openLedger(facts: SetFacts): Ledger {
-  const { revisions, fleet, actions = [] } = facts;
-  const record = facts.record && fromFormat7(facts.record);
+  const { revisions, fleet, record, actions = [] } = facts;
   const good = record && revisions.get(record.good)?.releases;
   // A set whose generators gave nothing so far is still new.
   if (record !== undefined && (good?.size !== 0 || record.changes.length > 0))

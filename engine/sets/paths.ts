@@ -1,4 +1,4 @@
-import { endsOf, matchesWithClasses } from '../source/pathPatterns.ts';
+import { endsOf, matchesWithClasses } from '../objects/patterns.ts';
 
 /** Whether a path matches one of the patterns. `*` stops at a slash, and a segment `**` stands for any number of segments. */
 export function pathMatcher(patterns: readonly string[]): (path: string) => boolean {

@@ -49,7 +49,7 @@ export interface TextFile {
   madeBy?: 'kustomize' | 'helm' | 'sops';
   /** Set for the output of helm. */
   helmAction?: HelmAction;
-  /** The template that this output was taken for before format 4, if that is another one. */
+  /** Only for engine/migrate. */
   formerPath?: string;
   /** About the files that it was made from. */
   warnings?: readonly string[];

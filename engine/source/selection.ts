@@ -1,8 +1,7 @@
 import type { Content } from '../../api/release.ts';
-import { globMatches } from '../mutations/target.ts';
 import { YAML_FILE } from './files.ts';
 import type { Gap } from './gaps.ts';
-import { matchesWithClasses } from './pathPatterns.ts';
+import { globMatches, matchesWithClasses } from '../objects/patterns.ts';
 
 type Selection = Pick<Content, 'include' | 'exclude' | 'compatibility'>;
 

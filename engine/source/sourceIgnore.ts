@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { TextFile } from './files.ts';
-import { prefixesMatching } from './pathPatterns.ts';
+import { prefixesMatching } from '../objects/patterns.ts';
 
 export const SOURCE_IGNORE = '.sourceignore';
 

@@ -3,7 +3,7 @@ import { jsonObjectIn } from '../../api/json.ts';
 import type { HookStatus, Release, ReleaseStatus } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { defined, isMap, omit } from '../objects/value.ts';
-import { STATUS_FORMAT } from './legacy/statusOfFormat7.ts';
+import { FORMAT } from '../../api/format.ts';
 import { lastHooksIn } from './stranded.ts';
 
 // The checkpoint is the part of a status that cannot be observed again. The inventory has it, since backups leave statuses out
@@ -15,7 +15,7 @@ export interface Checkpoint {
   spec: Pick<Release['spec'], 'pin' | 'suspend' | 'suspendReason'>;
   /** The annotation `rollback-pin`. */
   pinMark?: string;
-  /** That of the Release; absent before format 6. */
+  /** That of the Release. */
   namespace?: string;
 }
 
@@ -33,7 +33,7 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
   const lasting = defined({
     ...{ chart, contentType, target, lastSuccessful, lastHealthy, history, pin, jobs, hookSync },
     copiedFrom: status.copiedFrom,
-    format: STATUS_FORMAT,
+    format: FORMAT,
     rollout: isOpen ? undefined : rollout && shortened(rollout),
     stranded:
       stranded && defined({ ...omit(stranded, 'message', 'attempt'), hooks: lastingHooks(stranded.hooks) }),

@@ -2,7 +2,7 @@ import type { ChartRender, ReleaseStatus } from '../../api/release.ts';
 import type { HelmAction } from '../objects/kubeObject.ts';
 import { omit } from '../objects/value.ts';
 import { begunInstall, lacksPostInstall, owesPostInstall } from './chartStatus.ts';
-import { isOfFormat2 } from './legacy/chartOfFormat2.ts';
+import { CHART_FORMAT } from '../migrate/charts.ts';
 
 // An installation is a release name in a namespace whose objects exist (docs/reference/content-helm.md, "Install or upgrade").
 
@@ -28,8 +28,6 @@ export interface FoundInstallation {
   owesPostInstall?: boolean;
 }
 
-export const CHART_FORMAT = 5;
-
 /**
  * Decides between an install and an upgrade, for new Releases, takeovers, restores, renames and rebuilt targets.
  * @param found what the cluster has; it only counts if `asksCluster` is true
@@ -43,7 +41,6 @@ export function helmActionOf(
   const known = keptRender(wanted);
   if (known !== undefined)
     return lacksPostInstall(status, known) ? { ...known, hooks: 'UpgradeAndPostInstall' } : known;
-  if (isOfFormat2(status)) return { revision: 1 };
   if (isInstalled(status, wanted.installation)) {
     const revision = Math.max(status.chart?.revision ?? 0, appliedRender(status)?.revision ?? 0) + 1;
     return { revision, hooks: owesPostInstall(status) ? 'UpgradeAndPostInstall' : 'Upgrade', format };
@@ -59,9 +56,7 @@ export function helmActionOf(
 
 /** Whether only the cluster can say if the chart is installed, and which random values it has. */
 export function asksCluster(status: ReleaseStatus, wanted: WantedChart): boolean {
-  return (
-    keptRender(wanted) === undefined && !isOfFormat2(status) && !isInstalled(status, wanted.installation)
-  );
+  return keptRender(wanted) === undefined && !isInstalled(status, wanted.installation);
 }
 
 /** Whether a render is an install of which no hook or object has reached the cluster yet. */
@@ -80,7 +75,9 @@ function appliedRender({ chart, lastSuccessful }: ReleaseStatus): ChartRender | 
 
 function isInstalled(status: ReleaseStatus, wanted: string): boolean {
   const { installation = wanted, lost = false } = appliedRender(status) ?? {};
-  return status.lastSuccessful !== undefined && installation === wanted && !lost;
+  return (
+    status.chart !== undefined && status.lastSuccessful !== undefined && installation === wanted && !lost
+  );
 }
 
 /** The objects of an unfinished install are no installation. Nor are those that a rollback has put on an empty target. */

@@ -27,7 +27,7 @@ export interface Trust {
  * @throws ConfigError
  */
 export async function untrustedConnection(kubeconfig: string): Promise<ConnectionConfig> {
-  const selected = selectContext(await parseKubeconfig(kubeconfig), undefined);
+  const selected = selectContext(parseKubeconfig(kubeconfig), undefined);
   return await contextConnection(selected, { allowExec: false, allowFiles: false, files: [] });
 }
 

@@ -27,7 +27,7 @@ export async function execConnection(
   cluster: Entry,
 ): Promise<ConnectionConfig> {
   const run = async (): Promise<Login> =>
-    loginIn(await answerIn(await outputOf(exec, clusterInfo(config, cluster))), exec);
+    loginIn(answerIn(await outputOf(exec, clusterInfo(config, cluster))), exec);
   let login = await run();
   let running: Promise<Login> | undefined;
   // Requests at the same time share one login, so that the user is asked once.
@@ -111,13 +111,13 @@ function loginIn(answer: unknown, exec: Entry): Login {
   return { token, certPem, keyPem, expiresMs: expires === '' ? Infinity : Date.parse(expires) };
 }
 
-/** kubectl also accepts YAML. JSON comes first, because it needs no library. */
-async function answerIn(output: string): Promise<unknown> {
+/** kubectl also accepts YAML. The caller reports invalid output without quoting it, since it may contain a token. */
+function answerIn(output: string): unknown {
   try {
-    return JSON.parse(output) as unknown;
-  } catch {
-    // The caller reports invalid output without quoting it, since it may contain a token.
-    return await parseKubeconfigYaml(output).catch(() => undefined);
+    return parseKubeconfigYaml(output);
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return undefined;
   }
 }
 

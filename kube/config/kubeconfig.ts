@@ -1,9 +1,9 @@
-import type { YAMLError } from 'yaml';
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { messageOf } from '../../runtime/web/errors.ts';
 import { isRecord, KubeError, listOf, textOf } from '../transport/errors.ts';
-import { parsePlainYaml } from './plainYaml.ts';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { CORE_SCHEMA, loadAll, mergeTag, YAMLException } from 'js-yaml';
 
 /** An unusable kubeconfig; the message says which part is wrong and why. */
 export class ConfigError extends KubeError {
@@ -62,7 +62,8 @@ export async function readKubeconfigFiles(files: string[]): Promise<Kubeconfig> 
 async function readKubeconfigFile(file: string): Promise<Kubeconfig> {
   try {
     if ((await stat(file)).size > MAX_BYTES) throw new ConfigError(`it is larger than ${MAX_BYTES} bytes`);
-    const config = await parseKubeconfig(decoded(await readFile(file)));
+    // A redirection in Windows PowerShell writes UTF-16, with a byte order mark.
+    const config = parseKubeconfig(legacyHookDecode(await readFile(file)));
     for (const entry of [...config.clusters.values(), ...config.users.values()])
       resolveFiles(entry, dirname(file));
     return config;
@@ -71,17 +72,11 @@ async function readKubeconfigFile(file: string): Promise<Kubeconfig> {
   }
 }
 
-/** A redirection in Windows PowerShell writes UTF-16. */
-function decoded(bytes: Buffer): string {
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) bytes.swap16();
-  return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8').replace(/^\uFEFF/, '');
-}
-
 /** @throws ConfigError if the text is not a kubeconfig */
-export async function parseKubeconfig(text: string): Promise<Kubeconfig> {
+export function parseKubeconfig(text: string): Kubeconfig {
   if (text.length > MAX_BYTES)
     throw new ConfigError(`a kubeconfig may not be larger than ${MAX_BYTES} bytes`);
-  const config: unknown = parsePlainYaml(text) ?? (await parseKubeconfigYaml(text)) ?? {};
+  const config: unknown = parseKubeconfigYaml(text) ?? {};
   if (!isRecord(config)) throw new ConfigError('not a kubeconfig: the top level is not a mapping');
   return {
     currentContext: textOf(config['current-context']),
@@ -111,20 +106,14 @@ export function selectContext(config: Kubeconfig, name = config.currentContext):
   return { cluster, user: user ?? {}, names, namespace: textOf(context['namespace']) };
 }
 
-/** Loads the YAML library on demand, to keep the start-up of short-lived commands fast. */
-export async function parseKubeconfigYaml(text: string): Promise<unknown> {
-  const { parseAllDocuments } = await import('yaml');
+/** kubectl reads only the first document, and of a repeated key the last value. @throws ConfigError */
+export function parseKubeconfigYaml(text: string): unknown {
   try {
-    // kubectl reads only the first document, and of a repeated key the last value.
-    const [first] = parseAllDocuments(text, { merge: true, uniqueKeys: false });
-    const [problem] = first?.errors ?? [];
-    if (problem !== undefined) throw problem;
-    return first?.toJS({ maxAliasCount: 100 }) as unknown;
+    return loadAll(text, { schema: CORE_SCHEMA.withTags(mergeTag), json: true, maxAliases: 100 })[0];
   } catch (cause) {
     // Do not include the message of the parser: it quotes the text, which may contain a secret.
-    const line = (cause as YAMLError).linePos?.[0].line;
-    const place = line === undefined ? '' : ` (line ${line})`;
-    throw new ConfigError(`not a kubeconfig: invalid YAML${place}`);
+    const line = cause instanceof YAMLException ? cause.mark?.line : undefined;
+    throw new ConfigError(`not a kubeconfig: invalid YAML${line === undefined ? '' : ` (line ${line + 1})`}`);
   }
 }
 

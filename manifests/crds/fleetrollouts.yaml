@@ -3,6 +3,8 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: fleetrollouts.core.convoy.kumodo.io
+  annotations:
+    convoy.kumodo.io/format: "8"
 spec:
   group: core.convoy.kumodo.io
   scope: Namespaced
@@ -164,6 +166,12 @@ spec:
             status:
               type: object
               properties:
+                format:
+                  type: integer
+                  description: The format in which it is stored; absent before format 8.
+                  format: int64
+                  minimum: 0
+                  maximum: 9007199254740991
                 observedGeneration:
                   type: integer
                   description: The generation of the spec that this status describes.

@@ -3,6 +3,8 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: releases.core.convoy.kumodo.io
+  annotations:
+    convoy.kumodo.io/format: "8"
 spec:
   group: core.convoy.kumodo.io
   scope: Namespaced
@@ -1183,9 +1185,6 @@ spec:
                         includeCRDs:
                           type: boolean
                           description: "Whether the render includes the objects in the chart’s crds/ folder. Default: true."
-                        deleteHooks:
-                          type: boolean
-                          description: "Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. With compatibility ArgoCD, all delete hooks run unless this is false. Default: false."
                         rollbackHooks:
                           type: boolean
                           description: "Whether the pre-rollback and post-rollback hooks of the chart run for a rollback or a pin. Default: true."
@@ -1415,7 +1414,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     deleteHooks:
                       type: boolean
-                      description: Whether delete hooks run when the Release is deleted, in any type of content. Overrides helm.deleteHooks.
+                      description: Whether delete hooks run when the Release is deleted, in any type of content. With compatibility ArgoCD, they run unless this is false.
                     leaveOut:
                       type: array
                       items:
@@ -2674,6 +2673,12 @@ spec:
             status:
               type: object
               properties:
+                format:
+                  type: integer
+                  description: The format in which it is stored; absent before format 8.
+                  format: int64
+                  minimum: 0
+                  maximum: 9007199254740991
                 observedGeneration:
                   type: integer
                   description: The generation of the spec that this status describes.
@@ -3221,12 +3226,10 @@ spec:
                       maxItems: 5
                       x-kubernetes-list-type: atomic
                   description: How the chart was rendered. It is rendered once for each input.
-                format:
-                  type: integer
-                  description: The stored format of the status; absent before format 8.
-                  format: int64
-                  minimum: 0
-                  maximum: 9007199254740991
+                defaultAccount:
+                  type: string
+                  description: The `--default-service-account` of the controller, unless that is the usual one.
+                  maxLength: 253
                 target:
                   type: object
                   required:
@@ -3513,7 +3516,10 @@ spec:
                       description: A wave has failed, and a rollback follows unless it is healthy by its deadline.
                     hasDefaultRules:
                       type: boolean
-                      description: Absent if it was begun by a version that used no rule sets without a selector.
+                      description: Only formats 4 to 7 have written it.
+                    lacksRuleSets:
+                      type: boolean
+                      description: If true, it has begun before rule sets applied without a selector.
                   description: The rollout of the current render; only with spec.failurePolicy.
                 running:
                   type: object

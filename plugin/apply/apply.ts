@@ -1,6 +1,5 @@
 // The command `apply`: it creates or updates Releases, and follows their rollouts (docs/guides/apply.md, "Apply, roll back and delete").
 import { parseDuration } from '../../api/duration.ts';
-import { NAME_PATTERN } from '../../api/limits.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
@@ -19,6 +18,7 @@ import { reportRollouts } from './report.ts';
 import { type Applying, type Replaced, rollOut } from './rollOut.ts';
 import { isRollbackPin } from './wanted.ts';
 import { Unanswered } from './follow.ts';
+import { NAME_PATTERN } from '../../api/names.ts';
 
 export const apply: Command = async (given) => {
   refuseConflictingFlags(given);

@@ -30,7 +30,7 @@ type Named = Pick<Release, 'metadata'>;
  */
 export interface Uploader extends Named {
   key: string;
-  /** Format 4 had no key. Such a name stays until its content changes. */
+  /** Those in the Release. A name that was made without the key stays until its content changes. */
   names: ReadonlySet<string>;
 }
 

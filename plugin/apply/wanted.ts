@@ -16,7 +16,6 @@ import { namesValues, valuesOfHelm, type ValuesInput, withRunningValues, withVal
 import { BEFORE_TAKEOVER, pinnedNumber } from '../../engine/rollout/renders.ts';
 import { versionBehindSpec } from '../../engine/status/versionValues.ts';
 import { withoutSecretSets } from './secretSets.ts';
-import { whyPasswordsStay } from './legacy/shownPasswords.ts';
 
 export const APPLY_MANAGER = 'kubectl-convoy';
 
@@ -133,8 +132,12 @@ function withSecretsMoved(
     reachesSecret,
   });
   if (sameJson(moved.helm, content.helm)) return wanted;
-  const kept = whyPasswordsStay({ isSameInput: live !== undefined && hasSameInput(release, live) });
-  if (kept !== undefined) return { ...wanted, notes: [...notes, kept] };
+  // Moving a password that the Release shows is a new input, with hooks and new random values, so it waits for one.
+  if (live !== undefined && hasSameInput(release, live))
+    return {
+      ...wanted,
+      notes: [...notes, 'it shows a password of --set, which moves to a Secret with the next change'],
+    };
   const spec = { ...release.spec, content: { ...content, helm: moved.helm } };
   return { ...wanted, release: { ...release, spec }, uploads: [...uploads, ...moved.uploads] };
 }

@@ -11,6 +11,7 @@ import { SOURCE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import { findLive } from '../../kube/find.ts';
+import { outdatedCrds, UPGRADE_CRDS } from '../../apply/stored/crds.ts';
 
 /** The controller writes the status often, and each time can cause a conflict. */
 const MAX_TRIES = 20;
@@ -84,15 +85,13 @@ export async function writeRelease(
         cause: error,
       });
     if (!(error instanceof ApiError) || error.status >= 500) throw error;
-    const isOld = /unknown field|exactly one of/.test(error.serverMessage);
+    const outdated = await outdatedCrds(client);
     throw new Rejected(`the API server rejects Release ${name} in ${namespace}, so nothing was changed`, {
-      why: [error.serverMessage],
-      hints: isOld
-        ? [
-            'the CRDs are older than this plugin. An administrator can upgrade them: kubectl convoy upgrade',
-            'or, without an installation: kubectl convoy install --local',
-          ]
-        : explain(error).hints,
+      why: [error.serverMessage, ...(outdated === undefined ? [] : [outdated])],
+      hints:
+        outdated === undefined
+          ? explain(error).hints
+          : [UPGRADE_CRDS, 'or, without an installation: kubectl convoy install --local'],
       cause: error,
     });
   }

@@ -10,7 +10,7 @@ import { type Facts, readFacts } from './facts.ts';
 import { type Finding, warning } from './finding.ts';
 import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
-import { storedFormatOf } from '../../engine/installation/storedFormat.ts';
+import { storedFormatOf } from '../../engine/migrate/crds.ts';
 import { leftDataFindings } from './leftData.ts';
 import { turningRedTexts } from '../install/turningRed.ts';
 

@@ -30,6 +30,7 @@ import { handover } from './handover.ts';
 import { importText } from './output.ts';
 import { scriptOf } from './script.ts';
 import { resolve } from 'node:path';
+import { isDnsName } from '../../api/names.ts';
 
 /**
  * `import -f FILE…` and `import helm/NAME`: prints Releases for the applications of other tools, or writes them to a folder.
@@ -173,7 +174,7 @@ async function variablesIn(name: string, stdin: Invocation['io']['stdin']): Prom
 
 async function fromHelm({ flags, io }: Invocation, name: string): Promise<Imported> {
   const { repo: repository, showSecrets: showsSecrets } = flags;
-  if (!/^[a-z\d][a-z\d.-]*$/.test(name))
+  if (!isDnsName(name))
     throw usageProblem(`${JSON.stringify(name)} is not the name of a Helm release`, 'see: helm list');
   if (repository === undefined)
     throw usageProblem(

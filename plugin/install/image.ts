@@ -1,8 +1,7 @@
 import { getAsset, isSea } from 'node:sea';
 import { usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
-
-const SECRET_NAME = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
+import { isDnsName } from '../../api/names.ts';
 
 /** The image of a new installation: that of the release in an executable (tools/release/executable.ts), else that of `make image`. */
 export function defaultImage(): string {
@@ -17,7 +16,7 @@ export function defaultImage(): string {
 export function pullSecretsOf(values: readonly string[]): string[] | undefined {
   if (values.length === 0) return undefined;
   const names = [...new Set(values)].filter((name) => name !== '');
-  const invalid = names.find((name) => !SECRET_NAME.test(name));
+  const invalid = names.find((name) => !isDnsName(name));
   if (invalid === undefined) return names;
   throw usageProblem(
     `invalid value ${JSON.stringify(invalid)} for --image-pull-secret`,

@@ -26,6 +26,7 @@ import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 import { turningRedLines } from './turningRed.ts';
+import { refuseRemovedFields } from './removedFields.ts';
 
 const DEFAULT_TIMEOUT_MS = 300_000;
 
@@ -100,9 +101,10 @@ async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<numbe
   });
 }
 
-/** Lists the Releases that the upgrade turns red. */
+/** Lists the Releases that the upgrade turns red. @throws CliProblem if one has a field that is gone */
 async function redAfter(session: Session, { settings }: InstallRecord): Promise<string[]> {
   const scope = settings.isNamespaced ? { namespace: settings.namespace } : {};
+  await refuseRemovedFields(session.client, scope);
   const all = await session.client
     .listAll<Release>(RESOURCES.Release, scope)
     .catch(unless(isForbidden, isNotFound));

@@ -12,8 +12,8 @@ import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { applyObjects, conflictsOf, isEstablished, untilObjects } from '../install/objects.ts';
 import { shippedManifests, SHIPPED_DIGEST } from '../../client/base/shipped.ts';
 import { type Need, OWN_RIGHTS } from './rights.ts';
-
-const RELEASES = `${RESOURCES.Release.plural}.${GROUP}`;
+import { CRD_OF_RELEASES as RELEASES, whyOutdated } from '../../engine/migrate/crds.ts';
+import { refuseRemovedFields } from '../install/removedFields.ts';
 
 export const TO_INSTALL: readonly Need[] = [CRDS, RESOURCES.GlobalHealthRuleSet].map((type) => ({
   ...{ type, namespace: '', verbs: ['get', 'watch', 'create', 'patch'] },
@@ -47,8 +47,8 @@ function isOfLaterVersion({ metadata }: KubeObject): boolean {
 }
 
 /**
- * Installs or upgrades the CRDs and the shipped health rules. A later version only adds fields, so a CRD with a field that this one does
- * not know is a later one, and then nothing is changed.
+ * Installs or upgrades the CRDs and the shipped health rules. Unless its format is earlier, a CRD with a field that this version does not
+ * know is a later one, and then nothing is changed.
  * @returns what was done; undefined if nothing was
  */
 export async function installApi(client: KubeClient, signal: AbortSignal): Promise<string | undefined> {
@@ -58,11 +58,15 @@ export async function installApi(client: KubeClient, signal: AbortSignal): Promi
       live: await findLive(client, CRDS, own.metadata, { signal }),
     })),
   );
-  if (crds.some(({ own, live }) => live !== undefined && !isWithin(fieldsOf(live), fieldsOf(own))))
+  const isEarlier = crds.some(({ live }) => live !== undefined && whyOutdated(live) !== undefined);
+  if (
+    !isEarlier &&
+    crds.some(({ own, live }) => live !== undefined && !isWithin(fieldsOf(live), fieldsOf(own)))
+  )
     return undefined;
   const due = crds.filter(({ own, live }) => live === undefined || !isWithin(fieldsOf(own), fieldsOf(live)));
   const options = { force: false, signal };
-  // Whoever has written them, they only gain fields.
+  await refuseRemovedFields(client, {});
   await applyObjects(
     client,
     due.map(({ own }) => own),

@@ -1,11 +1,12 @@
 import { RenderError } from '../../engine/objects/errors.ts';
 import { maskerOf } from '../../engine/render/chartValues.ts';
-import { buildChart, type BuiltChart, type ChartContext } from './build.ts';
+import { buildChart, type BuiltChart } from './build.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { FetchedValues } from '../read/read.ts';
 import { discreetly, masked } from '../../engine/source/masked.ts';
+import type { ChartContext } from './output.ts';
 
 type Build = Parameters<typeof buildChart>;
 

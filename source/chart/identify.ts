@@ -10,7 +10,7 @@ import { MAX_MISSING_TYPES } from '../../api/limits.ts';
 import { withOwnSchemas } from '../../engine/chart/valuesSchema.ts';
 import { aboutChart } from '../../engine/chart/notes.ts';
 import type { ChartStep, IdentifyStep, Identified, OfHelm } from './stepData.ts';
-import { formerDigests } from './legacy/formerDigests.ts';
+import { formerDigests } from '../../engine/migrate/charts.ts';
 
 export async function identify(
   step: IdentifyStep,

@@ -21,7 +21,7 @@ import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { type HelmOutcome, helmTemplate } from '../programs/helm.ts';
 import type { Chart } from './files.ts';
 import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
-import { typeTemplatesOfFormat4 } from './legacy/typeTemplates.ts';
+import { chartRulesOf } from '../../engine/migrate/charts.ts';
 
 /** What a chart learns about its release and the cluster. */
 export interface ChartState {
@@ -182,11 +182,11 @@ async function run(
 
 function withTypes({ folder, files, input }: Chart, format: number | undefined): readonly SourceFile[] {
   const [served, values] = [input.apiVersions.length, givenIn(input)];
-  if (format === undefined || ![...files.map(textOf), ...values].some((text) => text.includes('APIVersions')))
-    return files;
-  return format === 4
-    ? [...files, ...typeTemplatesOfFormat4(files, folder, served)]
-    : withServedTypes(files, folder, { served, values });
+  if (![...files.map(textOf), ...values].some((text) => text.includes('APIVersions'))) return files;
+  return (
+    chartRulesOf({ format }).withTypes?.(files, folder, served) ??
+    withServedTypes(files, folder, { served, values })
+  );
 }
 
 /** NOTES.txt may check the values. But it makes no objects, so the Release needs no right for what it looks up. */

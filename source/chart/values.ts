@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import { safePath, type SourceFile } from '../../engine/source/files.ts';
-import { prefixesMatching } from '../../engine/source/pathPatterns.ts';
+import { prefixesMatching } from '../../engine/objects/patterns.ts';
 import { NONE_IS_READ, type SourceTree } from '../read/tree.ts';
 
 export type ValuesFiles = NonNullable<NonNullable<Content['helm']>['valuesFiles']>;

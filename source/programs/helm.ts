@@ -6,6 +6,7 @@ import { reasonOf, Scratch } from './scratch.ts';
 import { OverBudget } from './budget.ts';
 import { runHelm } from './helmLoop.ts';
 import { withOwnSchemas } from '../../engine/chart/valuesSchema.ts';
+import { formerPaths } from '../../engine/migrate/charts.ts';
 
 interface ProgramCall {
   /** Absolute path of the program. */
@@ -61,7 +62,9 @@ export async function helmTemplate(
       ...apiVersionFlags(apiVersions),
     ];
     try {
-      return { texts: splitByTemplate(await runHelm(scratch, { program, signal }, args), chart) };
+      return {
+        texts: splitByTemplate(await runHelm(scratch, { program, signal }, args), chart, formerPaths()),
+      };
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       const failure = paths.reduce(

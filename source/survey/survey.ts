@@ -6,7 +6,7 @@ import { leadsInto, pathMatcher, soughtIn } from '../../engine/sets/paths.ts';
 import type { KnownType } from '../../engine/source/contentType.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
-import { MAX_PATTERNS, withoutBraces } from '../../engine/source/pathPatterns.ts';
+import { MAX_PATTERNS, withoutBraces } from '../../engine/objects/patterns.ts';
 import { withFoldersAbove } from '../../engine/source/paths.ts';
 import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { type SourceTree, treeOf } from '../read/tree.ts';

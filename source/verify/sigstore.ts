@@ -10,8 +10,8 @@ import {
   type TrustMaterial,
   Verifier,
 } from '@sigstore/verify';
-import { globMatches } from '../../engine/mutations/target.ts';
 import { type Flaw, invalidEntry, keysEndingIn, type Trust, type SignatureVerdict } from './trust.ts';
+import { globMatches } from '../../engine/objects/patterns.ts';
 
 const ROOT = 'trusted_root.json';
 const KNOWN_FORMAT = /^application\/vnd\.dev\.sigstore\.bundle(?:\+json;version=0\.[123]|\.v0\.3\+json)$/;

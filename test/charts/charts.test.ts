@@ -102,9 +102,9 @@ async function specOf({ valuesFile }: GivenChart, archive: Buffer, releases: Rel
     source: { http: { url: `${server.url}/chart.tgz` } },
     content: {
       type: 'helm',
+      deleteHooks: true,
       helm: {
         valuesFrom: [{ kind: 'ConfigMap', name: 'values' }],
-        deleteHooks: true,
         postHooksAfter: 'Applied',
       },
     },

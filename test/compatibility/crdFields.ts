@@ -21,10 +21,13 @@ interface Definition {
 
 /** Lines of a release that no longer hold, each with the reason why its stored objects open nevertheless. */
 const MIGRATED: Readonly<Record<string, string>> = {
-  'Release/v1alpha1.status.waves[].applied integer': 'engine/status/legacy/statusOfFormat1.ts',
-  'Release/v1alpha1.status.waves[].completedAt optional': 'engine/status/legacy/statusOfFormat1.ts',
+  'Release/v1alpha1.status.waves[].applied integer': 'engine/migrate/format1.ts',
+  'Release/v1alpha1.status.waves[].completedAt optional': 'engine/migrate/format1.ts',
   'Release/v1alpha1.status.report.memoryPressure = "moderate"': 'format 1 wrote no reports',
 };
+
+/** Fields of a spec that are gone. `upgrade` stops while one is in use, and the changelog has the step. */
+const REMOVED = /\.content\.helm\.deleteHooks /;
 
 /** One line for the type of each field of the CRDs in a checkout, for each value of an enum, and for `required` or `optional`. */
 export function crdFields(root: string): string[] {
@@ -55,7 +58,7 @@ function linesOf(schema: Schema, path: string): string[] {
 export function incompatibilities(released: readonly string[], current: readonly string[]): string[] {
   const [before, now] = [new Set(released), new Set(current)];
   const lost = released.filter(
-    (line) => !now.has(line) && !line.endsWith(' required') && !(line in MIGRATED),
+    (line) => !now.has(line) && !line.endsWith(' required') && !(line in MIGRATED) && !REMOVED.test(line),
   );
   const required = current.filter((line) => {
     const [, parent] = /^(.*)\.\w+ required$/.exec(line) ?? [];

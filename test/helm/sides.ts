@@ -161,7 +161,8 @@ export class Convoy implements Tool {
       targetNamespace: target.namespace,
       content: {
         type: 'helm',
-        helm: { ...given, releaseName: `app${target.suffix}`, set, deleteHooks: true },
+        helm: { ...given, releaseName: `app${target.suffix}`, set },
+        deleteHooks: true,
       },
       syncPolicy: { prune: { orphaned: true, grace: '0s' } },
       healthAssessment: { deadline: input.values.failing === 'pods' ? '1s' : '1h' },

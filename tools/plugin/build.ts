@@ -19,6 +19,7 @@ const CONTROLLER = 'controller/local.ts';
 const COSTLY = [
   'api/kinds.ts',
   'client/base/shipped.ts',
+  'client/text/width.ts',
   'controller/fleet/fleets.ts',
   'controller/sets/sets.ts',
   'controller/reports/poller.ts',

@@ -22,7 +22,7 @@ import { InventoryStore } from '../../store/inventory.ts';
 import { moveRenders } from './restoredRenders.ts';
 import { isRestoredByVelero } from '../../../engine/objects/installed.ts';
 import { hasBegun } from '../../../engine/status/arrival.ts';
-import { assessedHistory } from '../../../engine/health/passed.ts';
+import { homeOfCheckpoint, openedStatus, refuseNewer } from '../../../engine/migrate/door.ts';
 
 // A Release continues from the records of its name, although its UID is new or its status is gone
 // (docs/operation/backup-contents.md, "What Convoy remembers").
@@ -119,11 +119,10 @@ async function withLateShard(
   return stored.release;
 }
 
-/** The status of a checkpoint that was made for another UID. Before format 6, only a chart says in which namespace that was. */
-function asArrived({ metadata, spec }: Release, { status, ...checkpoint }: Checkpoint): ReleaseStatus {
-  const [ofChart] =
-    spec.targetNamespace === undefined ? (status.chart?.renders[0]?.installation?.split('/') ?? []) : [];
-  const { namespace = ofChart } = checkpoint;
+/** The status of a checkpoint that was made for another UID. */
+function asArrived(release: Release, checkpoint: Checkpoint): ReleaseStatus {
+  const [{ metadata }, { status }] = [release, checkpoint];
+  const namespace = homeOfCheckpoint(checkpoint, release);
   const isElsewhere = namespace !== undefined && namespace !== metadata.namespace;
   return {
     ...status,
@@ -169,6 +168,7 @@ function isOwnerless({ metadata }: ReleaseInventory): boolean {
 function latestCheckpoint(shards: readonly ReleaseInventory[]): Checkpoint | undefined {
   const timeOf = ({ status }: Checkpoint): number => Date.parse(status.lastSuccessful?.at ?? '') || 0;
   const all = shards.flatMap(({ spec }) => readCheckpoint(spec.checkpoint ?? '') ?? []);
+  for (const { status } of all) refuseNewer(status, 'its checkpoint');
   return all.sort((a, b) => timeOf(b) - timeOf(a))[0];
 }
 
@@ -203,9 +203,7 @@ async function withStatus(services: Services, release: Release, status: ReleaseS
     'rollout',
     'arrival',
   );
-  // A checkpoint has no conditions that would say whether an earlier release has assessed health.
-  const history = status.history && [...assessedHistory(status, release.spec.healthAssessment !== undefined)];
-  await stored.write({ ...waiting, ...withOutputs(status, outputs), ...(history && { history }) });
+  await stored.write({ ...waiting, ...withOutputs(openedStatus({ spec: release.spec, status }), outputs) });
   const message = 'the status was rebuilt from the inventory';
   if (stored.release !== release)
     report(services, release, { type: 'Normal', reason: 'StatusRestored', action: 'Reconcile', message });

@@ -14,9 +14,7 @@ export type Canary = NonNullable<FleetRolloutStatus['canary']>;
 export function isProven(rollout: FleetRollout): boolean {
   const { spec, status = {} } = rollout;
   if (spec.completedBefore || status.mode === 'Expedited' || status.state === 'Completed') return true;
-  // Rollouts of format 2 do not record their canary.
-  if (status.canary === undefined) return (status.wave ?? 0) > canaryOf(rollout).wave;
-  return status.canary.provenBy !== undefined;
+  return status.canary?.provenBy !== undefined;
 }
 
 export function canaryOf({ spec, status }: FleetRollout): Canary {

@@ -2,7 +2,8 @@
 import { isDue, type LiveUpdate, type Update } from '../members/updates.ts';
 import { judge } from './judge.ts';
 import { isLongUnwell } from './memory.ts';
-import { recordToBegin, fill, type Schedule } from './schedule.ts';
+import { recordToBegin } from './firstRecord.ts';
+import { fill, type Schedule } from './places.ts';
 
 /** While the canary is sick itself: the members of later waves that have been unhealthy for long. */
 export function scheduleSick(updates: readonly Update[], schedule: Schedule): readonly Update[] {

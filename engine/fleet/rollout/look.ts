@@ -6,7 +6,7 @@ import { areTooManyUnreachable, type Behind, haveTooManyFailed, leftBehind } fro
 import { type Clock, later, stepMs } from '../members/clock.ts';
 import { type Gate, judgeUpdates } from '../evidence/gate.ts';
 import { type Attempt, observeUpdates } from '../evidence/observe.ts';
-import type { Schedule } from '../evidence/schedule.ts';
+import type { Schedule } from '../evidence/places.ts';
 import type { Gating } from '../evidence/signals.ts';
 import type { Situation } from '../state/situation.ts';
 import { isMeasured, levelsOf } from '../evidence/judge.ts';

@@ -16,7 +16,7 @@ import { firstCanary } from '../evidence/canary.ts';
 import { carriedBy, inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
 import { lastRecorded, partsWith, recorderOf, ownRecord } from '../state/records.ts';
 import { planNext } from './order.ts';
-import { pauseIn } from '../legacy/messagesOfFormat7.ts';
+import { pauseWithoutCheckpoint } from '../../migrate/door.ts';
 
 /**
  * Records the rollout of the wanted version: the FleetRollout, its FleetWaves, and then its state, without which nothing is updated. If
@@ -153,7 +153,7 @@ function asStopped(fleet: Fleet, status: FleetRolloutStatus): FleetRolloutStatus
   if (status.state !== 'Running') return status;
   if (reason === 'Aborted') return { ...ended, state: 'Aborted', endedAt: at };
   if (reason !== 'Paused') return status;
-  const { by, signal = '' } = lastStopOf(fleet) ?? pauseIn(message);
+  const { by, signal = '' } = lastStopOf(fleet) ?? pauseWithoutCheckpoint(message);
   return {
     ...status,
     state: 'Paused',

@@ -7,18 +7,12 @@ import { isFinished } from '../evidence/gate.ts';
 import { whyLate } from './late.ts';
 import { isWatched, type Look } from './look.ts';
 import { isWell, lacks, runs } from '../members/member.ts';
-import {
-  ailingOf,
-  isCandidate,
-  measure,
-  ranItBefore,
-  scheduleAll,
-  scheduleNext,
-} from '../evidence/schedule.ts';
+import { ailingOf, isCandidate, measure, scheduleAll, scheduleNext } from '../evidence/schedule.ts';
 import { gateFails, noCanary, soak } from './soak.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
 import { completeWave, endRollout, held, isLeftBehind, type RolloutChange, waitingFor } from './wave.ts';
 import { awaitGate, troubleOf } from './wait.ts';
+import { ranItBefore } from '../evidence/firstRecord.ts';
 
 /** How the current wave continues. */
 export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) => RolloutChange>> = {

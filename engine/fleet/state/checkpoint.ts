@@ -4,7 +4,8 @@ import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import { jsonObjectIn } from '../../../api/json.ts';
 import { canonicalJson } from '../../objects/canonical.ts';
 import { defined } from '../../objects/value.ts';
-import { pauseIn } from '../legacy/messagesOfFormat7.ts';
+import { FORMAT } from '../../../api/format.ts';
+import { openedFleetCheckpoint } from '../../migrate/door.ts';
 
 // A Fleet has its decisions in an annotation too, since backups leave statuses out (docs/operation/backup-contents.md, "What Convoy remembers").
 
@@ -12,6 +13,7 @@ interface Checkpoint extends Pick<
   FleetStatus,
   'version' | 'mode' | 'hold' | 'currentVersion' | 'completedVersions' | 'rollout'
 > {
+  format?: number;
   /** Of the Fleet that it was written for. */
   name: string;
   uid: string;
@@ -37,7 +39,18 @@ export function nextCheckpoint(fleet: Fleet, current: FleetRollout | undefined):
       ? { state, by: pause?.by ?? 'Operator', signal: pause?.signal ?? '', message: pause?.message ?? '' }
       : undefined;
   const text = canonicalJson(
-    defined({ name, uid, version, mode, hold, currentVersion, completedVersions, rollout, stopped }),
+    defined({
+      format: FORMAT,
+      name,
+      uid,
+      version,
+      mode,
+      hold,
+      currentVersion,
+      completedVersions,
+      rollout,
+      stopped,
+    }),
   );
   return text === annotations?.[FLEET_CHECKPOINT] ? undefined : text;
 }
@@ -57,8 +70,7 @@ export function stoppedBefore(fleet: Fleet): Stopped | undefined {
 
 export function lastStopOf(fleet: Fleet): Stopped | undefined {
   const { version, stopped } = checkpointOf(fleet);
-  if (stopped === undefined || version !== fleet.status?.version) return undefined;
-  return stopped.signal === undefined ? { ...pauseIn(stopped.message), ...stopped } : stopped;
+  return version === fleet.status?.version ? stopped : undefined;
 }
 
 /** Whether the Fleet is restored, and has not recorded its rollout again. Its members may still be on their way. */
@@ -68,5 +80,5 @@ export function isBeingRestored(fleet: Fleet): boolean {
 
 function checkpointOf({ metadata }: Fleet): Partial<Checkpoint> {
   const found = jsonObjectIn<Checkpoint>(metadata.annotations?.[FLEET_CHECKPOINT] ?? '{}');
-  return found?.name === metadata.name ? found : {};
+  return found?.name === metadata.name ? openedFleetCheckpoint(found) : {};
 }

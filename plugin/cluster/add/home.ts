@@ -15,6 +15,7 @@ import { CliProblem } from '../../../client/base/problem.ts';
 import type { Note } from '../../install/steps.ts';
 import type { Address } from './kubeconfig.ts';
 import type { Grants } from './access.ts';
+import { outdatedCrds, UPGRADE_CRDS } from '../../../apply/stored/crds.ts';
 
 /** Annotations of the Secret, or of the ServiceAccount of an identity. The first is the UID of the namespace kube-system of the target, which identifies a cluster. */
 const NOTES = {
@@ -88,6 +89,8 @@ export class Home {
   }
 
   async read(): Promise<Registered> {
+    const outdated = await outdatedCrds(this.#client);
+    if (outdated !== undefined) throw new CliProblem(outdated, { hints: [UPGRADE_CRDS] });
     const [cluster, secret, account] = await Promise.all([
       findLive<Cluster>(this.#client, RESOURCES.Cluster, this.at),
       findLive(this.#client, SECRETS, this.secretAt),
@@ -113,13 +116,9 @@ export class Home {
       metadata: { ...this.at, labels },
       spec,
     };
-    const written = await (before.cluster === undefined
+    return await (before.cluster === undefined
       ? this.#client.create(RESOURCES.Cluster, cluster, options)
       : this.#point(before.cluster, spec, dryRun));
-    if (written.spec?.grants !== undefined) return written;
-    throw new CliProblem('this installation of Convoy is older than this command', {
-      hints: ['upgrade it first: kubectl convoy upgrade'],
-    });
   }
 
   /** @returns `spec.kubeconfig` */

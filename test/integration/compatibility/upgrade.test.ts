@@ -13,6 +13,7 @@ import { ControllerProcess } from '../../support/controllerProcess.ts';
 import { condition, Releases, resultOfSync } from '../controller/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { sized } from '../../support/size.ts';
+import { WriteCutter } from '../../faults/writeCutter.ts';
 
 const cluster = useAuditedCluster();
 const convoy = useConvoy(cluster);
@@ -29,14 +30,31 @@ function withClocksRestarted(line: string): string {
     .replaceAll(/(?<="for":"Grace"[^{}]*"until":")[^"]+/g, timeIn(365 * 86_400_000));
 }
 
-/** Of the versions whose health was never assessed, only the running one can still pass. */
-function withUnassessedMarked(old: Release): Release {
-  const { history, lastSuccessful } = old.status ?? {};
-  if (history === undefined || condition(old, 'Healthy')?.reason !== 'NotAssessed') return old;
+/** A version is marked if it has never passed: it came after the last healthy one, or it was never assessed and no longer runs. */
+function withUnprovenMarked(old: Release): Release {
+  const { history, lastSuccessful, lastHealthy } = old.status ?? {};
+  if (history === undefined) return old;
+  const isUnassessed = condition(old, 'Healthy')?.reason === 'NotAssessed';
+  const healthy = history.find(({ renderRef }) => renderRef === lastHealthy?.renderRef)?.number ?? Infinity;
   const marked = history.map((one) =>
-    one.renderRef === lastSuccessful?.renderRef ? one : { ...one, unproven: true },
+    one.number > healthy || (isUnassessed && one.renderRef !== lastSuccessful?.renderRef)
+      ? { ...one, unproven: true }
+      : one,
   );
   return { ...old, status: { ...old.status, history: marked } };
+}
+
+/** Starts a controller several times, and kills it after its first writes of a status. */
+async function killWhileMigrating(namespace: string): Promise<void> {
+  const cutter = await WriteCutter.start(cluster.kubeconfigPath);
+  const kubeconfig = await cutter.kubeconfig(cluster.kubeconfigPath);
+  for (const writes of [1, 2]) {
+    const cut = cutter.cutAfter(writes, new RegExp(`/namespaces/${namespace}/.*/status`));
+    const killed = await ControllerProcess.start(kubeconfig, ['--act-as-controller']);
+    await cut;
+    await killed.kill();
+  }
+  await cutter.close();
 }
 
 // The tests of a format continue each other, as the days after an upgrade do.
@@ -103,6 +121,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
           metadata.name.startsWith('migrating-'),
         );
       before = await workloads();
+      await killWhileMigrating(namespace);
       controller = await ControllerProcess.start(cluster.kubeconfigPath, ['--act-as-controller']);
       outlives.set(controller.pid, 'test');
     });
@@ -138,7 +157,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
             sync: sync?.recent,
           };
         };
-        expect(kept(now)).toEqual(kept(withUnassessedMarked(old)));
+        expect(kept(now)).toEqual(kept(withUnprovenMarked(old)));
       }
       expect(await workloads()).toEqual(before);
       expect(await controller.metrics()).not.toMatch(/^convoy_(?:unexpected_errors|hooks)_total/m);

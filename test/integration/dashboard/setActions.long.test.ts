@@ -13,15 +13,15 @@ const set = useSet(releases);
 const convoy = useConvoy(releases.cluster);
 const pages = usePages(convoy);
 
-/** An application in staging and prod, where prod needs an approval. The set fetches only for `push`, and for a command. */
+/** Two applications in staging and prod, where prod needs an approval. The set fetches only for `push`, and for a command. */
 async function installed() {
   const repository = await Repository.create();
   let round = 0;
   const commit = async (fate: Fate = {}) => {
-    const web = sourceOf(deploymentIn({ wave: 0 }, 'web-${env}', fate));
-    const files = {
-      'apps/web/web.yaml': web.replace(/"image":"[^"]+"/, `"image":"example.com/web:${++round}"`),
-    };
+    round += 1;
+    const manifest = (app: string, own: Fate) =>
+      sourceOf(deploymentIn({ wave: 0 }, `${app}-\${env}`, own)).replace('main:1', `main:${round}`);
+    const files = { 'apps/api/a.yaml': manifest('api', {}), 'apps/web/a.yaml': manifest('web', fate) };
     return (await repository.commit(files)).slice(0, 7);
   };
   const first = await commit();
@@ -34,11 +34,15 @@ async function installed() {
     ],
     application: 'app.name',
     template: {
-      metadata: { name: '<< env.name >>', labels: { 'convoy.kumodo.io/account': '<< env.name >>' } },
+      metadata: {
+        name: '<< app.name >>-<< env.name >>',
+        labels: { 'convoy.kumodo.io/account': '<< env.name >>' },
+      },
       spec: {
         source: { git },
         content: { path: '<< app.path >>', variables: { env: '<< env.name >>' } },
         healthAssessment: { deadline: '8s' },
+        failurePolicy: { rollback: 'OnReleaseFailure' },
       },
     },
     fleet: {
@@ -79,12 +83,11 @@ test('After going back, the grid shows the commit that runs, and a pause keeps i
   const { first, page, push, act, grid, approval } = await installed();
   const second = await push();
   await approval();
-  await grid.getByText(second).waitFor();
+  await grid.getByText(second).nth(1).waitFor();
   await act(/^Pause/);
   await act(/^Go back/);
+  await expect.poll(() => grid.getByText(first).count(), { timeout: 20_000 }).toBe(3);
   await page.getByRole('button', { name: /^End the pause/ }).waitFor();
-  await expect.poll(() => grid.innerText()).not.toContain(second);
-  expect(await grid.getByText(first).count()).toBe(2);
   expect((await convoy(['set', 'status', SET, '-n', releases.namespace])).stdout).toMatch(/pause/i);
 });
 
@@ -94,13 +97,16 @@ test('Resume rolls out only the commit that its dialog lists', async () => {
   await set.until('RolloutStopped');
   const fix = await commit();
   const application = page.getByRole('region', { name: 'Applications' });
-  await application.getByRole('button', { name: /^Resume/ }).click();
+  await application
+    .getByRole('button', { name: /^Resume/ })
+    .last()
+    .click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText(bad).first().waitFor();
   await dialog.getByLabel(/^Reason/).fill('a test');
   await dialog.locator('button.main').click();
   await dialog.getByRole('alert').waitFor();
-  await grid.getByText(fix).waitFor();
+  await grid.getByText(fix).first().waitFor();
 });
 
 test('A rollout that is stopped shows the time since the stop', async () => {

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { KubeObject } from '../../../api/object.ts';
-import { storedFormatOf } from '../../../engine/installation/storedFormat.ts';
+import { storedFormatOf } from '../../../engine/migrate/crds.ts';
 import { ROOT } from '../../support/pages.ts';
 
 const RELEASED = [1, 2, 3, 4, 5, 6, 7];

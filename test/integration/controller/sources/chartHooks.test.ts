@@ -18,7 +18,7 @@ const hooksIn = ({ status }: Release) =>
   status?.hooks?.map(({ object, name, state }) => `${object?.kind} ${name} ${state}`) ?? [];
 const kubectl = (...words: string[]) => releases.cluster.kubectl(...words, '-n', releases.namespace);
 const WITH_DELETE_HOOKS = {
-  content: { type: 'helm' as const, helm: { values: { round: 1 }, deleteHooks: true } },
+  content: { type: 'helm' as const, helm: { values: { round: 1 } }, deleteHooks: true },
 };
 
 test('Hooks run once for each install or upgrade, with their objects, and a failed migration keeps the application', async () => {

@@ -4,6 +4,7 @@ import { usesRuleSets } from '../../../../engine/health/shipped.ts';
 import { decideRollout } from '../../../../engine/rollout/decide.ts';
 import { rollbackTarget } from '../../../../engine/rollout/rollout.ts';
 import { DEGRADED, rolloutOf, situationOf, V1, V2 } from '../rollout/support.ts';
+import { openedStatus } from '../../../../engine/migrate/door.ts';
 
 const statusOf = (state: string, lastHealthy: string | undefined, more = {}): object => ({
   rollout: { state, renderRef: V2, ...more },
@@ -26,7 +27,8 @@ test.each([
     true,
   ],
 ])('whether a Release %s uses rule sets', (_, healthAssessment, status, uses) => {
-  expect(usesRuleSets({ spec: { healthAssessment }, status } as Release)).toBe(uses);
+  const stored = { spec: { source: {}, healthAssessment }, status } as Release;
+  expect(usesRuleSets({ ...stored, status: openedStatus(stored) })).toBe(uses);
 });
 
 test.each([

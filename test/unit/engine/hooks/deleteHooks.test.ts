@@ -6,8 +6,6 @@ test.each<[NonNullable<ReleaseSpec['content']>, boolean]>([
   [{}, false],
   [{ compatibility: ['ArgoCD'] }, true],
   [{ compatibility: ['ArgoCD'], deleteHooks: false }, false],
-  [{ compatibility: ['ArgoCD'], helm: { deleteHooks: false } }, false],
-  [{ helm: { deleteHooks: true }, deleteHooks: false }, false],
   [{ deleteHooks: true }, true],
 ])('With the content %j, delete hooks run: %s', (content, run) => {
   expect(wantsDeleteHooks({ source: { inline: '' }, content })).toBe(run);

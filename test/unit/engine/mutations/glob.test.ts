@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { globMatches } from '../../../../engine/mutations/target.ts';
+import { globMatches } from '../../../../engine/objects/patterns.ts';
 
 test.for([
   ['web', 'web', true],

@@ -5,7 +5,8 @@ import type { ChartRender } from '../../../../api/release.ts';
 import { steadySecretsAmong } from '../../../../engine/chart/steadySecrets.ts';
 import { isKept } from '../../../../engine/objects/otherAnnotations.ts';
 import { dataBehind, isGenerated, otherWritersOf } from '../../../../engine/prune/data.ts';
-import { asLeaving, NEVER } from '../../../../engine/prune/leaving.ts';
+import { NEVER } from '../../../../api/limits.ts';
+import { openedEntries } from '../../../../engine/migrate/door.ts';
 
 const objectOf = (apiVersion: string, kind: string, metadata: object = {}, more: object = {}) =>
   ({ apiVersion, kind, metadata: { name: 'x', ...metadata }, ...more }) as KubeObject;
@@ -102,8 +103,7 @@ test.each<[Leaving['wait'], string | undefined]>([
   [{ for: 'Workload', why: '' }, undefined],
 ])('The wait %j of an earlier format lasts at least until %s, and is read once', (wait, notBefore) => {
   const child = entryOf('Release', { at: END, wait: { for: 'Grace', why: '', until: END } });
-  const known = { release: {}, all: () => [child] };
-  const read = asLeaving(entryOf('Secret', { at: END, ...(wait && { wait }) }), { at: '' }, known);
-  expect(read.leaving).toEqual({ at: END, wait, generated: true, notBefore });
-  expect(asLeaving(read, { at: '' }, known)).toBe(read);
+  const read = openedEntries([entryOf('Secret', { at: END, ...(wait && { wait }) }), child], [{}]);
+  expect(read[0]?.leaving).toEqual({ at: END, wait, generated: true, notBefore });
+  expect(openedEntries(read, [{}])).toEqual(read);
 });

@@ -6,7 +6,7 @@ import { confirmationOf } from '../../../../engine/prune/confirmation.ts';
 import { NO_SURROUNDINGS, type Relative, type User } from '../../../../engine/prune/snapshot.ts';
 import type { Data } from '../../../../engine/prune/data.ts';
 import type { LeavingVerdict } from '../../../../engine/prune/hold.ts';
-import { NEVER } from '../../../../engine/prune/leaving.ts';
+import { NEVER } from '../../../../api/limits.ts';
 import { decideLeaving, isWorthAsking, waitBeside } from '../../../../engine/prune/verdict.ts';
 
 const LIMIT = 600_000;

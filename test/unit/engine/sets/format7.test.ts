@@ -5,6 +5,7 @@ import type { Change } from '../../../../engine/sets/record.ts';
 import { omit } from '../../../../engine/objects/value.ts';
 import { HOUR } from '../fleet/server.ts';
 import { images, running } from './running.ts';
+import { openedRecord } from '../../../../engine/migrate/door.ts';
 
 /** `web` has gone back from 2, and its source has 3. Staging and eu have got that, and us has not. */
 async function upgraded(ofEu: object, ofUs: object) {
@@ -24,7 +25,10 @@ async function upgraded(ofEu: object, ofUs: object) {
     { ...change, wanted: wantedBy('web.eu'), ...ofEu },
     { ...change, state: 'Stopped', wanted: wantedBy('web.us'), held: wantedBy('web.us'), ...ofUs },
   ];
-  world.record = { ...omit(world.record, 'staging', 'ownAccounts'), changes: changes as Change[] };
+  world.record = openedRecord(
+    { ...omit(world.record, 'staging', 'ownAccounts'), changes: changes as Change[] },
+    '',
+  );
   const writes: string[] = [];
   world.watcher.onWrite = (_, { metadata }) => writes.push(metadata.name);
   world.run(HOUR);

@@ -5,6 +5,7 @@ import { HOUR, MINUTE, START } from '../fleet/server.ts';
 import { FLEET, WITH_APPROVAL } from './addOns.ts';
 import { type Files, Repository } from './repository.ts';
 import { images, running, WHILE_SOAKING } from './running.ts';
+import { openedRecord } from '../../../../engine/migrate/door.ts';
 
 describe.each([
   ['after the deadline', 5 * MINUTE],
@@ -95,11 +96,16 @@ describe('After going back', () => {
       for (const image of ['3', '1']) {
         const set = await stopped();
         const { record } = set.world;
-        set.world.record = record && {
-          ...omit(record, 'waysBack', ...(format === '5' ? (['returning', 'orphans'] as const) : [])),
-          ...fields,
-          changes: record.changes.map((change) => omit(change, ...lacking)),
-        };
+        set.world.record =
+          record &&
+          openedRecord(
+            {
+              ...omit(record, 'waysBack', ...(format === '5' ? (['returning', 'orphans'] as const) : [])),
+              ...fields,
+              changes: record.changes.map((change) => omit(change, ...lacking)),
+            },
+            '',
+          );
         await set.push({ 'web/image': image });
         expect([set.has('web'), set.row('web')?.state]).toEqual([
           '1 1 1',

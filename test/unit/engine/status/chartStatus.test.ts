@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { chartStatusOf } from '../../../../engine/status/chartStatus.ts';
-import { helmActionOf, withoutInstallation } from '../../../../engine/status/installation.ts';
+import { chartStatusOf, knownRender } from '../../../../engine/status/chartStatus.ts';
+import { asksCluster, helmActionOf, withoutInstallation } from '../../../../engine/status/installation.ts';
+import { openedStatus } from '../../../../engine/migrate/door.ts';
 
 const render = (revision: number) => ({ input: `in-${revision}`, revision, renderRef: `ref-${revision}` });
 const record = (revision: number) => ({ renderRef: `ref-${revision}`, revision: '', at: '' });
@@ -24,8 +25,6 @@ test.each([
   ['a new Release', {}, undefined, 1, 'Install'],
   ['an install that never succeeded', { chart }, undefined, 1, 'Install'],
   ['an upgrade', status, undefined, 4, 'Upgrade'],
-  ['a Release from before `status.chart`', { lastSuccessful: record(1) }, undefined, 1, undefined],
-  ['such a Release that is being installed', { lastAttempted: record(1) }, undefined, 1, undefined],
   ['a takeover of the same chart', {}, { revision: 5, isSame: true }, 5, 'None'],
   ['a takeover with other values', {}, { revision: 5, isSame: false }, 6, 'Upgrade'],
   ['a takeover after `helm rollback`', {}, { revision: 2, latest: 5, isSame: true }, 2, 'None'],
@@ -58,4 +57,23 @@ test.each([
   expect(
     helmActionOf(given, { installation: 'apps/shop', known: undefined, isAbandoned: false }, helm),
   ).toEqual({ revision, hooks, format: hooks && 5 });
+});
+
+test.each([{ lastSuccessful: record(1) }, { lastAttempted: record(1) }])(
+  'A chart from before `status.chart` keeps revision 1 and all its hooks: %#',
+  (stored) => {
+    const status = openedStatus({ spec: { source: {}, content: { type: 'helm' } }, status: stored });
+    const known = knownRender(status, { input: 'any', formerInputs: [] });
+    const { revision, hooks, format } = helmActionOf(
+      status,
+      { installation: 'apps/shop', known, isAbandoned: false },
+      undefined,
+    );
+    expect([revision, hooks, format]).toEqual([1, undefined, undefined]);
+  },
+);
+
+test('Plain manifests that become a chart ask the cluster whether it is installed', () => {
+  const wanted = { installation: 'apps/shop', known: undefined, isAbandoned: false };
+  expect(asksCluster({ format: 8, lastSuccessful: record(1) }, wanted)).toBe(true);
 });

@@ -4,7 +4,7 @@ import { notStableYet } from '../../../../engine/health/assessment.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
 import { isProven, lastPassed } from '../../../../engine/health/passed.ts';
 import { checkpointOf } from '../../../../engine/status/checkpoint.ts';
-import { withVerdicts } from '../../../../engine/status/legacy/statusOfFormat7.ts';
+import { openedStatus } from '../../../../engine/migrate/door.ts';
 import { healthOfRender } from '../../../../engine/status/renderHealth.ts';
 import { statusOf } from '../../../../engine/status/statusOf.ts';
 import { goingOn, statusFor, strandedLines } from '../../../../engine/status/stranded.ts';
@@ -114,7 +114,7 @@ describe('If another version is wanted', () => {
 
 describe('A status of format 7', () => {
   const afterUpgrade = (status: object, spec = {}) => ({
-    ...withVerdicts(releaseOf({ ...status, format: undefined }, spec)),
+    ...openedStatus(releaseOf({ ...status, format: undefined }, spec)),
     format: 8,
   });
 
@@ -148,7 +148,7 @@ describe('A status of format 7', () => {
   it('rolls nothing back for a test that had failed without ending the rollout', () => {
     const status = { ...UNDECIDED, hooks: [{ ...TEST, state: 'Failed' }], rollout: { state: 'Progressing' } };
     expect(afterUpgrade(status, { failurePolicy: {} }).hookSync?.isAdvisory).toBe(true);
-    expect(withVerdicts(releaseOf(status)).hookSync?.isAdvisory).toBeUndefined();
+    expect(openedStatus(releaseOf(status)).hookSync?.isAdvisory).toBeUndefined();
   });
 });
 

@@ -3,6 +3,7 @@ import { ROLLBACK_PIN } from '../../../../api/annotations.ts';
 import type { Release } from '../../../../api/release.ts';
 import { rollbackTargetOf } from '../../../../plugin/apply/rollbackTarget.ts';
 import { versionName } from '../../../../plugin/apply/versionName.ts';
+import { openedStatus } from '../../../../engine/migrate/door.ts';
 
 const at = (minute: number) => `2026-01-01T00:0${minute}:00Z`;
 const record = (renderRef: string, minute = 1) => ({ renderRef, revision: '', at: at(minute) });
@@ -29,6 +30,11 @@ const A = { lastHealthy: record('a') };
 const REJECTED = { lastAttempted: { renderRef: 'x', failure: { stage: 'DryRun' } } };
 const health = (status: string) => ({ conditions: [{ type: 'Healthy', status, reason: 'Progressing' }] });
 
+const ofEarlierFormat = (stored: Release): Release => ({
+  ...stored,
+  status: openedStatus({ ...stored, spec: { ...stored.spec, source: {} } }),
+});
+
 test.each<[string, Release, object]>([
   ['skips versions that crash', releaseWith(['a', 'b?', 'c?'], A), { to: { number: 1 } }],
   [
@@ -36,13 +42,21 @@ test.each<[string, Release, object]>([
     releaseWith(['a', 'b?', 'c'], { lastHealthy: record('c') }),
     { to: { number: 1 } },
   ],
-  ['skips them in a history of format 6', releaseWith(['a', 'b', 'c'], A), { to: { number: 1 } }],
+  [
+    'skips them in a history of format 6',
+    ofEarlierFormat(releaseWith(['a', 'b', 'c'], A)),
+    { to: { number: 1 } },
+  ],
   [
     'leaves a crashing version whose fix was rejected',
     releaseWith(['a', 'b?'], { ...A, ...REJECTED }),
     { to: { number: 1 } },
   ],
-  ['does so in format 6 too', releaseWith(['a', 'b'], { ...A, ...REJECTED }), { to: { number: 1 } }],
+  [
+    'does so in format 6 too',
+    ofEarlierFormat(releaseWith(['a', 'b'], { ...A, ...REJECTED })),
+    { to: { number: 1 } },
+  ],
   [
     'leaves a healthy version alone',
     releaseWith(['a'], { ...A, ...REJECTED, ...health('True') }),
@@ -75,7 +89,7 @@ test('Without healthAssessment, a rollback does not trust lastHealthy', () => {
 test('A rollback chooses no version whose health an earlier release has never assessed', () => {
   const conditions = [{ type: 'Healthy', status: 'True', reason: 'NotAssessed' }];
   const release = releaseWith(['a', 'b'], { lastHealthy: record('b'), conditions });
-  expect(() => rollbackTargetOf({ ...release, spec: { source: {} } })).toThrow(
+  expect(() => rollbackTargetOf(ofEarlierFormat({ ...release, spec: { source: {} } }))).toThrow(
     'has no healthy version before',
   );
 });

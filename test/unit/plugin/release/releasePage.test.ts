@@ -5,6 +5,7 @@ import { plain } from '../../../../plugin/cli/paint.ts';
 import { releasePage, type ReleasePageOptions } from '../../../../plugin/release/statusPage.ts';
 import { textWidth } from '../../../../client/text/text.ts';
 import { before, condition, digest, entry, NOW, release } from '../release.ts';
+import { openedStatus } from '../../../../engine/migrate/door.ts';
 
 function page(of: Release, options: Partial<ReleasePageOptions> = {}): string[] {
   return releasePage(of, { now: NOW, width: 80, paint: plain, inventory: [], wide: false, ...options });
@@ -157,7 +158,8 @@ describe('the page of a Release', () => {
         history: [{ ...record, number: 1, appliedAt: before(10) }],
       });
     const line = 'Render      healthy  sha256:dddddddddddd, 10s ago';
-    expect(page(healthy('NotAssessed'))).not.toContain(line);
+    const stored = healthy('NotAssessed');
+    expect(page({ ...stored, status: openedStatus(stored) })).not.toContain(line);
     expect(page(healthy('AllHealthy'))).toContain(line);
   });
 

@@ -4,7 +4,7 @@ import { passedFor } from '../../../../engine/status/chartStatus.ts';
 import { buildChart } from '../../../../source/chart/build.ts';
 import { chartSteps } from '../../../../source/chart/steps.ts';
 import { ensurePrograms } from '../../../../tools/programs/go.ts';
-import { formerDigests } from '../../../../source/chart/legacy/formerDigests.ts';
+import { formerDigests } from '../../../../engine/migrate/charts.ts';
 
 const FILES = {
   'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',

@@ -11,7 +11,7 @@ import { ensurePrograms } from '../../../../tools/programs/go.ts';
 import { CHART } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 import { withBudget } from '../../../../source/programs/budget.ts';
-import { formerDigests } from '../../../../source/chart/legacy/formerDigests.ts';
+import { formerDigests } from '../../../../engine/migrate/charts.ts';
 
 let program = '';
 beforeAll(async () => {

@@ -1,6 +1,4 @@
-import { globMatches } from '../mutations/target.ts';
-
-// Patterns for paths, as Go matches them for helm, Flux and Argo CD.
+// Patterns for names and paths, as Go matches them for helm, Flux and Argo CD.
 
 /** For each character of a name: `*`, or its test. */
 export type NamePattern = ('*' | ((sign: string) => boolean))[];
@@ -24,6 +22,11 @@ export function matchesName(tests: NamePattern, signs: readonly string[]): boole
   const [head = '*', tail = '*'] = [tests[0], tests.at(-1)];
   if ((head !== '*' && !head(signs[0] ?? '')) || (tail !== '*' && !tail(signs.at(-1) ?? ''))) return false;
   return endsOf(tests, signs).includes(signs.length);
+}
+
+/** Whether a glob matches the whole text: `*` stands for any number of characters, `?` for exactly one, and all else for itself. */
+export function globMatches(pattern: string, text: string): boolean {
+  return matchesName(Array.from(pattern, testOf), Array.from(text));
 }
 
 /** Like globMatches, and `[0-9]` also stands for one of these characters, `[!0-9]` for any other. */

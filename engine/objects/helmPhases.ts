@@ -1,7 +1,7 @@
 // The phases of Helm's hooks, and those of Convoy that run them.
 import type { ChartPhase } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { helmPhasesOf } from '../objects/helmAnnotations.ts';
+import { helmPhasesOf } from './helmAnnotations.ts';
 import { markHook } from './markHook.ts';
 
 export const BEFORE = ['pre-install', 'pre-upgrade'];

@@ -1,8 +1,28 @@
-import { HOOK, SYNC_STRATEGY, SYNC_WAVE, UPDATE_POLICY } from '../../../api/annotations.ts';
-import { helmPhasesOf, weightOf } from '../../objects/helmAnnotations.ts';
-import type { SourceObject } from '../../objects/kubeObject.ts';
-import { annotate } from '../markHook.ts';
-import { AT_DELETION, BEFORE, DELETE, isJob, markPhases, SYNC } from '../helmPhases.ts';
+// From format 2 to 3, and the objects that format 2 has made of a chart.
+import { HOOK, SYNC_STRATEGY, SYNC_WAVE, UPDATE_POLICY } from '../../api/annotations.ts';
+import { helmPhasesOf, weightOf } from '../objects/helmAnnotations.ts';
+import { AT_DELETION, BEFORE, DELETE, isJob, markPhases, SYNC } from '../objects/helmPhases.ts';
+import type { SourceObject } from '../objects/kubeObject.ts';
+import { annotate } from '../objects/markHook.ts';
+import { contentTypeOf } from '../source/contentType.ts';
+import type { Step } from './step.ts';
+
+/** Format 2 has not recorded the input of a chart, so the first one that is seen counts as it. */
+export const ANY_INPUT = `sha256:${'0'.repeat(64)}`;
+
+export const FROM_2: Step = {
+  release: ({ spec, status }) => {
+    const { renderRef } = status.lastSuccessful ?? status.lastAttempted ?? {};
+    if (status.chart !== undefined || renderRef === undefined || contentTypeOf(spec) !== 'helm')
+      return status;
+    return { ...status, chart: { revision: 1, renders: [{ input: ANY_INPUT, revision: 1, renderRef }] } };
+  },
+  rollout: ({ spec, status }) => {
+    if (status.canary !== undefined || spec.completedBefore) return status;
+    const wave = spec.waves.find(({ members }) => members > 0)?.number ?? 0;
+    return { ...status, canary: { wave, ...((status.wave ?? 0) > wave && { provenBy: `wave ${wave}` }) } };
+  },
+};
 
 /**
  * Gives the objects that format 2 made of a chart, so that an upgrade of Convoy changes none. Jobs are lifecycle hooks. If other objects

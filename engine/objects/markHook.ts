@@ -1,6 +1,6 @@
 import { CHART_HOOK, CHART_PHASES, type ChartPhase, HOOK } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { isMap } from '../objects/value.ts';
+import { isMap } from './value.ts';
 
 const ARGO_HOOK = 'argocd.argoproj.io/hook';
 

@@ -1,6 +1,9 @@
-import type { Attempt, Release, ReleaseStatus } from '../../../api/release.ts';
-import { defined } from '../../objects/value.ts';
-import { conditionOf } from '../conditions.ts';
+// From format 1 to 2.
+import type { Attempt, ReleaseStatus } from '../../api/release.ts';
+import { defined } from '../objects/value.ts';
+import { conditionIn, type Step, type StoredStatus } from './step.ts';
+
+export const FROM_1: Step = { release: withAttempt };
 
 type Wave = NonNullable<ReleaseStatus['waves']>[number];
 
@@ -20,15 +23,11 @@ const UNDER_WAY: ReadonlySet<string> = new Set([
   'ApplyFailed',
 ]);
 
-/**
- * Converts a status of format 1 (docs/operation/compatibility.md, "Stored data"), which had no `attempt`.
- * @returns undefined if the status has the current format
- */
-export function migratedStatus({ status }: Release): ReleaseStatus | undefined {
-  const waves: readonly FirstWave[] = status?.waves ?? [];
-  const isOld =
-    status?.sync?.active !== undefined || waves.some(({ applied }) => typeof applied === 'number');
-  if (status === undefined || !isOld) return undefined;
+/** Format 1 had no `attempt`. */
+function withAttempt({ status }: StoredStatus): ReleaseStatus {
+  const waves: readonly FirstWave[] = status.waves ?? [];
+  if (status.sync?.active === undefined && waves.every(({ applied }) => typeof applied !== 'number'))
+    return status;
   const { active: _, ...sync } = status.sync ?? {};
   const attempt = attemptOf(status, waves);
   const whole = waves.flatMap(({ completedAt, ...wave }) =>
@@ -46,7 +45,7 @@ function attemptOf(status: ReleaseStatus, waves: readonly FirstWave[]): Attempt 
   const request = active === undefined ? {} : { request: { id: active.id, force: active.force } };
   const begun = { renderRef, kind: 'Sync', ...request } as const;
   const [first] = waves;
-  if (first === undefined || !UNDER_WAY.has(conditionOf(status.conditions, 'Applied')?.reason ?? ''))
+  if (first === undefined || !UNDER_WAY.has(conditionIn(status, 'Applied')?.reason ?? ''))
     return active && { ...begun, startedAt: lastAttempted.at, dryRunPassed: false };
   const underWay = waves
     .filter(({ completedAt }) => completedAt === undefined)

@@ -1,14 +1,14 @@
-import { FLEET_ATTEMPT } from '../../../api/annotations.ts';
-import type { Fleet } from '../../../api/fleet/fleet.ts';
-import type { Release } from '../../../api/release.ts';
-import { asGenerated, digestOf, type Revision, revisionNameOf } from '../../revisions/revision.ts';
-import { applicationsIn } from '../applications.ts';
-import { firstWaveOf } from '../firstWave.ts';
-import { goBack } from '../goBack.ts';
-import { type Change, digestsOf, isSameContent, type Ledger } from '../record.ts';
-import { nameOf, outcomeOf, type SetFacts } from '../situation.ts';
+import { FLEET_ATTEMPT } from '../../api/annotations.ts';
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import type { Release } from '../../api/release.ts';
+import { asGenerated, digestOf, type Revision, revisionNameOf } from '../revisions/revision.ts';
+import { applicationsIn } from './applications.ts';
+import { firstWaveOf } from './firstWave.ts';
+import { goBack } from './goBack.ts';
+import { type Change, digestsOf, isSameContent, type Ledger } from './record.ts';
+import { nameOf, outcomeOf, type SetFacts } from './situation.ts';
 
-/** In format 4, the last completed revision was good, and all that differed from it was one change. Its rollout continues. */
+/** Without a record, the last completed revision is good, and what differs from it is a change. The rollout of the Fleet continues. */
 export function fromFleet(
   facts: SetFacts,
   { fleet, declared }: { fleet: Fleet; declared: Revision },
