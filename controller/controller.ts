@@ -240,7 +240,12 @@ export class Controller {
     });
     return {
       ...this.#base,
-      ...{ observer, accounts, homeAccounts: accounts, target: home, actsAs: undefined, watchFault: fault },
+      observer,
+      accounts,
+      homeAccounts: accounts,
+      target: home,
+      actsAs: undefined,
+      watchFault: fault,
       inventories: new KnownInventories(manager.add(inventories, running), this.#base.command && []),
       rules: this.#rules,
       fleets: this.#catalogue,

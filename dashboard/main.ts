@@ -28,7 +28,10 @@ async function run(options: Options, signal: AbortSignal): Promise<void> {
   const client = new KubeClient(home.transport);
   await refuseWideRights(client);
   const services = {
-    ...{ settings, log, home, files: pageFiles() },
+    settings,
+    log,
+    home,
+    files: pageFiles(),
     cookies: new Cookies(await ensureCookieKey(client, namespace), settings),
     provider: new Provider(settings, () => readClient(client, { namespace, name: settings.secret })),
     teams: new Teams(home, { only: options.releasesNamespace, warn: (text) => log.warn(text) }),

@@ -162,7 +162,7 @@ export class KubeClient {
       contentType: 'application/apply-patch+yaml',
       signal: options.signal,
     });
-    return { object: this.#opened(response.body), created: response.status === 201 };
+    return { object: this.#opened(response.body as T), created: response.status === 201 };
   }
 
   /** @throws ApiError 409 AlreadyExists if the name is taken */
@@ -183,7 +183,7 @@ export class KubeClient {
       body: options.body ?? object,
       signal: options.signal,
     });
-    return this.#opened(response.body);
+    return this.#opened(response.body as T);
   }
 
   /** @throws ApiError 404 if the object does not exist */
@@ -194,7 +194,7 @@ export class KubeClient {
   ): Promise<T> {
     const path = resourcePath(resource, at.namespace, at.name);
     const response = await this.#send({ method: 'GET', path, signal: options.signal });
-    return this.#opened(response.body);
+    return this.#opened(response.body as T);
   }
 
   /**
@@ -218,7 +218,7 @@ export class KubeClient {
       signal: options.signal,
     };
     const list = listResult<T>(await this.#send(request), resource, describeRequest(request));
-    return { ...list, items: list.items.map((item) => this.#opened<T>(item)) };
+    return { ...list, items: list.items.map((item) => this.#opened(item)) };
   }
 
   /** Reads all pages of `limit` items, or of fewer if they are large (pages.ts). */
@@ -277,7 +277,7 @@ export class KubeClient {
       contentType: PATCH_TYPES[type],
       signal: options.signal,
     });
-    return this.#opened(response.body);
+    return this.#opened(response.body as T);
   }
 
   /**
@@ -326,8 +326,8 @@ export class KubeClient {
     return typeof body === 'string' ? (JSON.parse(body) as unknown) : body;
   }
 
-  #opened<T>(body: unknown): T {
-    return (this.#options.open?.(body as KubeObject) ?? body) as T;
+  #opened<T extends KubeObject>(object: T): T {
+    return (this.#options.open?.(object) ?? object) as T;
   }
 
   #collectionPath(resource: ApiResource, { namespace = this.#options.namespace }: ListOptions): string {

@@ -99,9 +99,15 @@ const SAME_FLAGS: Readonly<Record<string, Readonly<Record<string, FlagName | nul
       k: 'filename',
       kustomize: 'filename',
     },
-    ...{ install: null, i: null, 'wait-for-jobs': null },
-    ...{ 'server-side': null, 'force-conflicts': null, recursive: null, R: null },
-    ...{ 'disable-openapi-validation': null, 'hide-secret': null },
+    install: null,
+    i: null,
+    'wait-for-jobs': null,
+    'server-side': null,
+    'force-conflicts': null,
+    recursive: null,
+    R: null,
+    'disable-openapi-validation': null,
+    'hide-secret': null,
   },
   rollback: { wait: null, 'wait-for-jobs': null },
   delete: { wait: null },
@@ -109,13 +115,21 @@ const SAME_FLAGS: Readonly<Record<string, Readonly<Record<string, FlagName | nul
 
 /** The same for the flags that helm has for each of its commands. Its limits and caches change no result. */
 const GLOBAL_FLAGS: Readonly<Record<string, FlagName | null>> = {
-  ...{ colour: 'color', 'kube-apiserver': 'server', 'kube-token': 'token' },
-  ...{ 'kube-as-user': 'as', 'kube-as-group': 'as-group', 'kube-ca-file': 'certificate-authority' },
+  colour: 'color',
+  'kube-apiserver': 'server',
+  'kube-token': 'token',
+  'kube-as-user': 'as',
+  'kube-as-group': 'as-group',
+  'kube-ca-file': 'certificate-authority',
   ...{
     'kube-insecure-skip-tls-verify': 'insecure-skip-tls-verify',
     'kube-tls-server-name': 'tls-server-name',
   },
-  ...{ debug: null, qps: null, 'burst-limit': null, 'content-cache': null, 'repository-cache': null },
+  debug: null,
+  qps: null,
+  'burst-limit': null,
+  'content-cache': null,
+  'repository-cache': null,
 };
 
 /** If one of these is switched off, it asks for something that Convoy does not do. */

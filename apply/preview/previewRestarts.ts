@@ -20,7 +20,8 @@ export async function previewRestarts(
     return JSON.parse(text) as KubeObject[];
   };
   return await findRestarts(plan, {
-    ...{ release, inventory },
+    release,
+    inventory,
     renderRef: render.renderRef,
     markOf: async (workload) => {
       const live = await readLive(workload).catch(unless(isForbidden));

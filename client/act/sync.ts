@@ -141,7 +141,8 @@ export async function untilTaken(
       if (performance.now() >= endsAt)
         throw new CliProblem(`the controller has not answered the sync request of ${name} in ${namespace}`, {
           why: ['the request stays pending, and can only apply the revision that it names'],
-          ...{ hints, exitCode: 124 },
+          hints,
+          exitCode: 124,
         });
       await followed.changed(endsAt - performance.now());
     }

@@ -75,7 +75,8 @@ export function fleetView(
     generation: generationOf(state),
     change: rollout === undefined ? '' : changeText(rollout.spec.sourceVersion, rollout.spec.version),
     version: fleet.status?.version ?? '',
-    ...{ updated, total },
+    updated,
+    total,
     troubles: isActive
       ? troublesOf(state).map((one) => ({ ...one, ...defined({ pods: causes.get(one.member) }) }))
       : [],

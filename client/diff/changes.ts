@@ -74,7 +74,12 @@ export async function findChanges(upcoming: Upcoming, foreign: readonly Foreign[
   const inventory = 'unreadable' in upcoming.inventory ? undefined : new Inventory(upcoming.inventory);
   inventory?.keep(render.skipped);
   const previews = await previewSync({
-    ...{ target, home: target.client, release, render, plan, inventory },
+    target,
+    home: target.client,
+    release,
+    render,
+    plan,
+    inventory,
     isGoingBack: false,
     known: inventory?.uids() ?? new Set(),
     signal: new AbortController().signal,

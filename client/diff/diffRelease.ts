@@ -54,7 +54,9 @@ export function reportOf({ release, previews, secrecy, hooks, notes, gaps }: Rel
   return {
     release: { namespace, name },
     objects: previews.map((preview) => asDiff(preview, secrecy)).sort(byWave),
-    ...{ hooks, notes, gaps },
+    hooks,
+    notes,
+    gaps,
     missing: previews.flatMap(({ error }) => missingRight(error?.cause) ?? []),
   };
 }
@@ -91,7 +93,10 @@ export async function previewRelease(
   const previews = await previewSync({
     target: cluster,
     home: session.client,
-    ...{ release, render, plan, inventory },
+    release,
+    render,
+    plan,
+    inventory,
     isGoingBack: stored !== undefined,
     guardsValues: !asksAboutLosses,
     known: inventory?.uids() ?? new Set(),
@@ -100,7 +105,13 @@ export async function previewRelease(
   });
   const warnings = [...render.warnings, ...plan.invalid.map(invalidText)];
   return {
-    ...{ previews, target: cluster, release, render, plan, inventory: entries, secrecy },
+    previews,
+    target: cluster,
+    release,
+    render,
+    plan,
+    inventory: entries,
+    secrecy,
     hooks:
       stored === undefined ? dueHooks(release, render, plan, previews).map((name) => secrecy.say(name)) : [],
     notes: [...notes, ...(live.notes ?? []), ...warnings.map((warning) => secrecy.say(warning))],
@@ -156,7 +167,8 @@ function asDiff(preview: ObjectPreview, secrecy: Secrecy): ObjectDiff {
       : secrecy.mask(id, { before, after }, rendered);
   return {
     key: isSecretName ? secrecy.sayKey(preview.key) : preview.key,
-    ...{ wave, action },
+    wave,
+    action,
     remarks: remarks.map((remark) => secrecy.say(remark, [rendered, before, after])),
     ...pair,
   };

@@ -72,7 +72,8 @@ export async function diffCommits(request: DiffRequest): Promise<CommitsDiff> {
     const { doubts, ...objects } = ofRenders(compared);
     const declarations = ofDeclarations({ base, head }, checkout);
     return {
-      ...{ base: checkout.base.id, head: checkout.head.id },
+      base: checkout.base.id,
+      head: checkout.head.id,
       counts: { releases: keys.length, rendered: affected.length },
       ...objects,
       ...declarations,

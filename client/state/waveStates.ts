@@ -86,7 +86,11 @@ function asHealthy(entry: InventoryEntry): InventoryEntry {
 function withoutObjects(release: Release): WaveState[] {
   return waveProgress(release.status ?? {}).map(
     ({ number, resources, applied, healthy, startedAt, completedAt }, index, all) => ({
-      ...{ number, objects: resources, applied, startedAt, completedAt },
+      number,
+      objects: resources,
+      applied,
+      startedAt,
+      completedAt,
       healthy: healthy === true ? resources : undefined,
       health: healthy,
       gate: undefined,

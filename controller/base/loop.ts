@@ -131,7 +131,10 @@ export class ReconcileLoop<T extends Reconciled> {
       this.#requeue(key, next);
     } catch (error) {
       if (signal.aborted) return;
-      if (error instanceof StoredByNewer) return this.#refuse(object, error);
+      if (error instanceof StoredByNewer) {
+        this.#refuse(object, error);
+        return;
+      }
       const failure = { error, signal, redact: (text: string): string => redaction.apply(text) };
       await reconciler.failed(object, error, (details) =>
         this.#errors.report(object, { ...failure, ...details }),

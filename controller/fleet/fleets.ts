@@ -361,7 +361,11 @@ export class Fleets {
     if (writes.some((write) => write.do === 'writeStatus' && write.object.kind === 'Fleet'))
       known.summarizedMs = known.lastMs;
     const refusals = await makeWrites(writes, {
-      ...{ fleet, events, own: home.client, members: this.#clientOf(fleet), written: known.written },
+      fleet,
+      events,
+      own: home.client,
+      members: this.#clientOf(fleet),
+      written: known.written,
       content: known.content,
       source: known.source ?? { resource: RESOURCES.Release, get: () => undefined },
     });

@@ -78,7 +78,14 @@ export function nothingKnown(
 ): KnownFleet {
   const nowMs = performance.now();
   return {
-    ...{ uid, wake, written, memory: new Map(), unstoredMs: 0, firstMs: nowMs, lastMs: nowMs, isBusy: true },
+    uid,
+    wake,
+    written,
+    memory: new Map(),
+    unstoredMs: 0,
+    firstMs: nowMs,
+    lastMs: nowMs,
+    isBusy: true,
     summarizedMs: -Infinity,
     refused: new Map(),
     freshness: new Freshness(wake),

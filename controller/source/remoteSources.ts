@@ -245,9 +245,16 @@ export class RemoteSources {
   #follow(remote: Remote, { release, maxAgeMs, namespace }: Reader): KnownSource {
     if (this.#ofRelease.get(release) !== remote.id) this.#leave(release);
     const known = this.#known.get(remote.id) ?? {
-      ...{ remote, releases: new Map(), asking: new Set(), latest: undefined, askedMs: -Infinity },
-      ...{ running: undefined, failure: undefined, timer: undefined },
-      ...{ namespace, push: { atMs: -Infinity, isDue: false } },
+      remote,
+      releases: new Map(),
+      asking: new Set(),
+      latest: undefined,
+      askedMs: -Infinity,
+      running: undefined,
+      failure: undefined,
+      timer: undefined,
+      namespace,
+      push: { atMs: -Infinity, isDue: false },
     };
     known.releases.set(release, maxAgeMs);
     this.#known.set(remote.id, known);

@@ -23,7 +23,10 @@ export class SetRevisions {
   /** By UID of the set. */
   readonly #stored = new Map<string, Promise<Stored>>();
   readonly #ofMembers = new LRUCache<string, Revision, { set: ReleaseSet; version: string }>({
-    ...{ max: 8, ttl: 60_000, ttlAutopurge: true, ignoreFetchAbort: true },
+    max: 8,
+    ttl: 60_000,
+    ttlAutopurge: true,
+    ignoreFetchAbort: true,
     fetchMethod: async (_, __, { context: { set, version } }) =>
       await this.#read(set, { held: new Set(await this.#store.held(set)), loaded: new Map() }, version),
   });

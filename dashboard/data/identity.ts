@@ -61,7 +61,13 @@ export function sessionAs(home: Home, { name, groups }: Identity): Session {
     close: () => Promise.resolve(),
   };
   return {
-    ...{ transport, server, client: userClient(transport), confined: confinement(home.networks) },
-    ...{ namespace: 'default', kubectlFlags: [], config: { server }, opened: { options: NO_FLAGS, env: {} } },
+    transport,
+    server,
+    client: userClient(transport),
+    confined: confinement(home.networks),
+    namespace: 'default',
+    kubectlFlags: [],
+    config: { server },
+    opened: { options: NO_FLAGS, env: {} },
   };
 }

@@ -97,7 +97,10 @@ export class Provider {
   /** Uses the proxy and the certificate authorities of the installation. */
   readonly #fetch: oidc.CustomFetch = async (url, { method, headers, body }) => {
     const answer = await exchange(this.#agent, {
-      ...{ url: new URL(url), headers, signal: AbortSignal.timeout(TIMEOUT_MS), maxBytes: MAX_ANSWER },
+      url: new URL(url),
+      headers,
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+      maxBytes: MAX_ANSWER,
       method: method === 'POST' ? 'POST' : 'GET',
       ...(body instanceof URLSearchParams && { body: Buffer.from(body.toString()) }),
     });

@@ -36,9 +36,11 @@ export function beforeTakeover(
   const annotations = { ...omit(metadata?.annotations ?? {}, LAST_APPLIED), ...Object.fromEntries(policies) };
   return {
     ...rest,
-    ...{ apiVersion, kind },
+    apiVersion,
+    kind,
     metadata: {
-      ...{ name, ...(namespace !== undefined && { namespace }) },
+      name,
+      ...(namespace !== undefined && { namespace }),
       ...(metadata?.labels && { labels: metadata.labels }),
       ...(Object.keys(annotations).length > 0 && { annotations }),
     },

@@ -29,8 +29,10 @@ export const ANNOTATIONS: Readonly<Record<Provider, readonly Annotation[]>> = {
   ],
   Google: [
     {
-      ...{ name: GOOGLE_ACCOUNT, pattern: /^[a-z\d][a-z\d-]*@[a-z\d][a-z\d.-]*\.gserviceaccount\.com$/ },
-      ...{ example: 'NAME@PROJECT.iam.gserviceaccount.com', isOptional: true },
+      name: GOOGLE_ACCOUNT,
+      pattern: /^[a-z\d][a-z\d-]*@[a-z\d][a-z\d.-]*\.gserviceaccount\.com$/,
+      example: 'NAME@PROJECT.iam.gserviceaccount.com',
+      isOptional: true,
     },
   ],
   Azure: [
@@ -72,8 +74,10 @@ export function claimsFor(
   { issuer, namespace, name, server }: Record<'issuer' | 'namespace' | 'name' | 'server', string>,
 ): Claims {
   const audiences = {
-    ...{ AWS: AWS_AUDIENCE, Azure: AZURE_AUDIENCE },
-    ...{ Google: googlePoolOf(issuer) ?? 'PROJECT.svc.id.goog', Kubernetes: audienceFor(server) },
+    AWS: AWS_AUDIENCE,
+    Azure: AZURE_AUDIENCE,
+    Google: googlePoolOf(issuer) ?? 'PROJECT.svc.id.goog',
+    Kubernetes: audienceFor(server),
   };
   return { issuer, subject: `system:serviceaccount:${namespace}:${name}`, audience: audiences[provider] };
 }

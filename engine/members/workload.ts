@@ -27,7 +27,11 @@ export const WORKLOAD_MEMBERS: MemberAdapter = {
       pods: all > updated ? 'Old' : undefined,
       isStuck: object.kind === 'StatefulSet' && isCurrent && all > updated && ready < all,
       detail: version === undefined ? withoutTag(members) : message,
-      ...{ isAskedForVersion: false, isTaken: true, reports: false, isManual: false, unnamedIn: undefined },
+      isAskedForVersion: false,
+      isTaken: true,
+      reports: false,
+      isManual: false,
+      unnamedIn: undefined,
     };
   },
   slotOf: imageSlotOf,

@@ -150,7 +150,10 @@ function notReady(pod: Pod, containers: readonly ContainerStatus[]): PodState | 
     ({ state, ready: isReady }) => state?.running !== undefined && isReady !== true,
   );
   return {
-    ...{ severity: 'starting', reason: NOT_READY, message: condition.message ?? '', restarts },
+    severity: 'starting',
+    reason: NOT_READY,
+    message: condition.message ?? '',
+    restarts,
     ...(running === undefined ? {} : { container: running.name }),
   };
 }

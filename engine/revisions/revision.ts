@@ -91,7 +91,9 @@ export function asGenerated({ apiVersion, kind, metadata, spec }: Release): Rele
   const only = (map: Record<string, string> = {}, keys: string): Record<string, string> =>
     Object.fromEntries(Object.entries(map).filter(([key]) => keys.split(',').includes(key)));
   return {
-    ...{ apiVersion, kind, spec: omit(spec, ...HELD) },
+    apiVersion,
+    kind,
+    spec: omit(spec, ...HELD),
     metadata: {
       name,
       namespace,

@@ -31,7 +31,15 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
   const isRollingBack = attempt?.kind === 'Rollback';
   const isOpen = rollout?.state === 'Progressing' && !isRollingBack;
   const lasting = defined({
-    ...{ chart, contentType, target, lastSuccessful, lastHealthy, history, pin, jobs, hookSync },
+    chart,
+    contentType,
+    target,
+    lastSuccessful,
+    lastHealthy,
+    history,
+    pin,
+    jobs,
+    hookSync,
     copiedFrom: status.copiedFrom,
     format: FORMAT,
     rollout: isOpen ? undefined : rollout && shortened(rollout),

@@ -88,7 +88,9 @@ export function withRequestRefused(
 function entryOf({ metadata }: Release, { id, force, supersedes }: SyncRequest, at: string): Handled {
   const by = metadata.annotations?.[SYNC_REQUESTED_BY];
   return {
-    ...{ id, force, at },
+    id,
+    force,
+    at,
     // Without a webhook, users can write this annotation themselves.
     ...(by === undefined ? {} : { by: by.slice(0, MAX_ACTOR) }),
     ...(supersedes.length === 0 ? {} : { supersedes: [...supersedes] }),

@@ -84,8 +84,11 @@ export class Http2Wire implements Wire {
     const { origin, hostname, port } = new URL(this.#config.server);
     const host = hostname.replace(/^\[|\]$/g, '');
     const socket = tls.connect({
-      ...{ host, port: Number(port || 443), ...(isIP(host) === 0 && { servername: host }) },
-      ...{ ...tlsOf(this.#config), ALPNProtocols: ['h2', 'http/1.1'] },
+      host,
+      port: Number(port || 443),
+      ...(isIP(host) === 0 && { servername: host }),
+      ...tlsOf(this.#config),
+      ALPNProtocols: ['h2', 'http/1.1'],
     });
     this.#sockets.add(socket.once('close', () => this.#sockets.delete(socket)));
     const late = new Error(`no connection within ${connectTimeoutMs} ms`);

@@ -118,7 +118,9 @@ function secretOf(
         annotations: { [KEY_OF_NAMES]: ofNames },
       },
     },
-    ...{ type: TYPE, immutable: true, data },
+    type: TYPE,
+    immutable: true,
+    data,
   };
 }
 

@@ -55,7 +55,10 @@ export async function wantedOf(given: ApplyInput): Promise<Wanted> {
   const { written, live } = given;
   const wanted = withSecretsMoved(
     {
-      ...{ release, live, uploads, notes },
+      release,
+      live,
+      uploads,
+      notes,
       isNew: (written ?? live) === undefined,
       isFromFile: written !== undefined,
       again: (other, more) => wantedOf({ ...given, ...more, live: other }),

@@ -16,7 +16,9 @@ import { CRD_OF_RELEASES as RELEASES, whyOutdated } from '../../engine/migrate/c
 import { refuseRemovedFields } from '../install/removedFields.ts';
 
 export const TO_INSTALL: readonly Need[] = [CRDS, RESOURCES.GlobalHealthRuleSet].map((type) => ({
-  ...{ type, namespace: '', verbs: ['get', 'watch', 'create', 'patch'] },
+  type,
+  namespace: '',
+  verbs: ['get', 'watch', 'create', 'patch'],
 }));
 
 function shipped(folder: string): KubeObject[] {

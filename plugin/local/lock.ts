@@ -83,7 +83,10 @@ async function withLease<T>(
   const client = new CommandLease(session.client, commandLeaseOf(release));
   client.clear = () => removeAbandoned(release, { session, stderr });
   const election = new Election({
-    ...{ lease: client, identity, times: leaseTimes(process.cpuUsage().user / 1000), now: () => new Date() },
+    lease: client,
+    identity,
+    times: leaseTimes(process.cpuUsage().user / 1000),
+    now: () => new Date(),
     onFault: (error) => {
       if (error instanceof ApiError && !isRetryable(error)) over.abort(error);
     },

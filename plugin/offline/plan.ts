@@ -134,7 +134,9 @@ export function planReport(
 function plannedHooks(plan: Plan, release: Release | undefined): PlanHook[] {
   if (release !== undefined)
     return hooksOf(release, plan).map(({ phase, name, namespace, chart }) => ({
-      ...{ phase, name, namespace },
+      phase,
+      name,
+      namespace,
       ...(chart && { kind: chart.object.kind }),
     }));
   return HOOK_PHASES.flatMap((phase) =>

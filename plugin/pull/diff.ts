@@ -32,7 +32,12 @@ async function diff(call: Invocation): Promise<number> {
   const progress = new Progress(io, 'Releases');
   const clusters = new Map<string, Promise<Cluster[]>>();
   const report = await diffCommits({
-    ...{ base, url, namespace, folder: process.cwd(), env: io.env, onProgress: progress.show },
+    base,
+    url,
+    namespace,
+    folder: process.cwd(),
+    env: io.env,
+    onProgress: progress.show,
     given: await readObjects(call),
     clustersIn: (where) => {
       return clusters.getOrInsertComputed(where, () => clustersIn(call, where));

@@ -80,7 +80,9 @@ export class LoginAccount {
     const { live, acting } = this.#options;
     const { name, namespace = '' } = live.metadata;
     const request = {
-      ...{ apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', metadata: { name, namespace } },
+      apiVersion: 'authentication.k8s.io/v1',
+      kind: 'TokenRequest',
+      metadata: { name, namespace },
       spec: { audiences: [audience], expirationSeconds: TOKEN_LIFE_MS / 1000 },
     };
     const answer = await acting.client

@@ -30,8 +30,11 @@ export async function awsKeys(
       needs: `let it assume ${role}`,
     },
     body: new URLSearchParams({
-      ...{ Action: 'AssumeRoleWithWebIdentity', Version: '2011-06-15' },
-      ...{ RoleArn: role, RoleSessionName: 'convoy', WebIdentityToken: token },
+      Action: 'AssumeRoleWithWebIdentity',
+      Version: '2011-06-15',
+      RoleArn: role,
+      RoleSessionName: 'convoy',
+      WebIdentityToken: token,
     }),
   });
   const value = {
@@ -47,7 +50,11 @@ export async function ecrLogin(account: LoginAccount, region: string): Promise<I
   const { value: keys, claims } = await awsKeys(account, region);
   const [hostname, body] = [`api.ecr.${region}.amazonaws.com`, '{}'];
   const { headers } = await signerFor('ecr', region, keys).sign({
-    ...{ method: 'POST', protocol: 'https:', hostname, path: '/', body },
+    method: 'POST',
+    protocol: 'https:',
+    hostname,
+    path: '/',
+    body,
     headers: {
       host: hostname,
       'content-type': 'application/x-amz-json-1.1',
@@ -93,7 +100,10 @@ export async function eksToken(
   const hostname = `sts.${region}.amazonaws.com`;
   const { query = {} } = await signerFor('sts', region, keys).presign(
     {
-      ...{ method: 'GET', protocol: 'https:', hostname, path: '/' },
+      method: 'GET',
+      protocol: 'https:',
+      hostname,
+      path: '/',
       query: { Action: 'GetCallerIdentity', Version: '2011-06-15' },
       headers: { host: hostname, 'x-k8s-aws-id': name },
     },

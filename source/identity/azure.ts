@@ -21,10 +21,14 @@ export async function entraToken(
   const assertion = await account.assertion(AZURE_AUDIENCE);
   const { [AZURE_CLIENT]: client = '', [AZURE_TENANT]: tenant = '' } = account.annotations;
   const reply = await ask(account, {
-    ...{ service: 'Microsoft Entra', url: `${ENTRA}/${tenant}/oauth2/v2.0/token`, claims: assertion },
+    service: 'Microsoft Entra',
+    url: `${ENTRA}/${tenant}/oauth2/v2.0/token`,
+    claims: assertion,
     needs: `have these as a federated credential of the client ${client}`,
     body: new URLSearchParams({
-      ...{ grant_type: 'client_credentials', client_id: client, scope: SCOPES[use] },
+      grant_type: 'client_credentials',
+      client_id: client,
+      scope: SCOPES[use],
       client_assertion_type: 'urn:ietf:params:oauth:client-assertion-type:jwt-bearer',
       client_assertion: assertion.token,
     }),
@@ -37,7 +41,9 @@ export async function acrLogin(account: LoginAccount, host: string): Promise<Iss
   const { value, lifeMs, assertion } = await entraToken(account, 'registry');
   const tenant = account.annotations[AZURE_TENANT] ?? '';
   const reply = await ask(account, {
-    ...{ service: `the registry ${host}`, url: `https://${host}/oauth2/exchange`, claims: assertion },
+    service: `the registry ${host}`,
+    url: `https://${host}/oauth2/exchange`,
+    claims: assertion,
     needs: 'its client needs the role AcrPull, or with ABAC Container Registry Repository Reader',
     body: new URLSearchParams({ grant_type: 'access_token', service: host, tenant, access_token: value }),
   });

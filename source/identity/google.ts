@@ -16,7 +16,9 @@ export async function googleToken(account: LoginAccount, ...moreScopes: string[]
   const { token, ...claims } = await account.assertion(pool);
   const [email, scope] = [account.annotations[GOOGLE_ACCOUNT], [CLOUD, ...moreScopes]];
   const own = await ask(account, {
-    ...{ service: 'Google STS', url: 'https://sts.googleapis.com/v1/token', claims },
+    service: 'Google STS',
+    url: 'https://sts.googleapis.com/v1/token',
+    claims,
     body: new URLSearchParams({
       grant_type: 'urn:ietf:params:oauth:grant-type:token-exchange',
       audience: `identitynamespace:${pool}:${issuer}`,
@@ -29,7 +31,9 @@ export async function googleToken(account: LoginAccount, ...moreScopes: string[]
   const value = own.text('/access_token');
   if (email === undefined) return { value, lifeMs: lifeOf(own.number('/expires_in')) };
   const reply = await ask(account, {
-    ...{ service: 'Google IAM', claims, needs: `give it roles/iam.workloadIdentityUser on ${email}` },
+    service: 'Google IAM',
+    claims,
+    needs: `give it roles/iam.workloadIdentityUser on ${email}`,
     url: `https://iamcredentials.googleapis.com/v1/projects/-/serviceAccounts/${email}:generateAccessToken`,
     headers: { authorization: `Bearer ${value}` },
     body: JSON.stringify({ scope, lifetime: '3600s' }),

@@ -29,8 +29,12 @@ const PLURALS: Readonly<Record<FluxSource['kind'], string>> = {
 /** The type of a Flux source. */
 export function fluxResource(kind: FluxSource['kind']): ApiResource {
   return {
-    ...{ group: 'source.toolkit.fluxcd.io', version: 'v1', kind, plural: PLURALS[kind] },
-    ...{ namespaced: true, verbs: ['get', 'list', 'watch'] },
+    group: 'source.toolkit.fluxcd.io',
+    version: 'v1',
+    kind,
+    plural: PLURALS[kind],
+    namespaced: true,
+    verbs: ['get', 'list', 'watch'],
   };
 }
 

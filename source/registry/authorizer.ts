@@ -108,8 +108,11 @@ export class Authorizer {
     const accept = 'application/json';
     if (credentials !== undefined && 'identityToken' in credentials) {
       const form = new URLSearchParams({
-        ...{ grant_type: 'refresh_token', refresh_token: credentials.identityToken, client_id: 'convoy' },
-        ...{ service: query.get('service') ?? '', scope: query.getAll('scope').join(' ') },
+        grant_type: 'refresh_token',
+        refresh_token: credentials.identityToken,
+        client_id: 'convoy',
+        service: query.get('service') ?? '',
+        scope: query.getAll('scope').join(' '),
       });
       return await fetchToken(url, { accept, 'content-type': 'application/x-www-form-urlencoded' }, form);
     }

@@ -47,7 +47,10 @@ export function keyIdentityOf(account: LoginAccount, entries: Entries, from: str
     placeOf: (recipient: Recipient) => string,
     exchange: (place: string) => Promise<Issued<Login>>,
   ): KeyIdentity => ({
-    ...{ key, label, kind, admits },
+    key,
+    label,
+    kind,
+    admits,
     loginFor: (one) => new Renewed(account, ['sops', placeOf(one)], () => exchange(placeOf(one))),
   });
   const regionOf = ({ arn }: Recipient): string => regionOfKey(String(arn)) ?? '';

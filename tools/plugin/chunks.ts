@@ -32,7 +32,9 @@ export async function programOf(entry: string, additions: Additions): Promise<st
       contents: `require('./load.ts').load('./${parse(entry).name}.js');`,
       resolveDir: BUNDLE,
     },
-    ...{ ...TARGET, bundle: true, write: false },
+    ...TARGET,
+    bundle: true,
+    write: false,
   });
   return `${outputFiles[0]?.text ?? ''}${chunks}`;
 }
@@ -46,8 +48,16 @@ async function chunksOf(entry: string, { apart = [], plugins = [] }: Additions):
   const { outputFiles, metafile } = await build({
     metafile: true,
     alias: ALIASES,
-    ...{ ...TARGET, entryPoints, entryNames: '[name]', plugins },
-    ...{ bundle: true, splitting: true, format: 'esm', outdir: '/', write: false, logLevel: 'warning' },
+    ...TARGET,
+    entryPoints,
+    entryNames: '[name]',
+    plugins,
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    outdir: '/',
+    write: false,
+    logLevel: 'warning',
     define: { 'import.meta.url': 'bundleUrl' },
   });
   const commonJs = Object.entries(metafile.outputs)

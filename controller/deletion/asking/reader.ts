@@ -35,7 +35,9 @@ import { stepsFor } from '../../release/rendering/source.ts';
 /** Many Releases ask about one commit at about the same time. What is not fetched again counts for this long (ms). */
 const RECENT_MS = 60_000;
 const knownMembers = new LRUCache<string, Release[]>({
-  ...{ ttl: RECENT_MS, ttlAutopurge: true, maxSize: 100_000 },
+  ttl: RECENT_MS,
+  ttlAutopurge: true,
+  maxSize: 100_000,
   sizeCalculation: ({ length }) => 1 + 5 * length,
 });
 
@@ -134,7 +136,9 @@ export class Reader {
     if (known !== undefined) return known;
     const client = services.others.readerOf(set);
     const { releases } = await expandSet(set, {
-      ...{ client, signal, download: this.#downloadFor(set, true) },
+      client,
+      signal,
+      download: this.#downloadFor(set, true),
       search: (step) => services.renderer.search(set, step, signal),
       survey: (source, question) => services.renderer.survey(set, source, question, signal),
       ...services.loginsOf(set),

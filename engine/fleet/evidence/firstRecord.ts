@@ -88,7 +88,9 @@ function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWav
     // A render that the record has already is kept: `known` comes second.
     ...(isOther && !spec.completedBefore && member.unnamedIn !== undefined && { render: member.unnamedIn }),
     ...known,
-    ...{ state: 'Scheduled', attempt, clock },
+    state: 'Scheduled',
+    attempt,
+    clock,
     ...(member.failure?.mayBeOld === true && {
       failedBefore: true,
       ...(!failedUnderCompletedVersion && { mustRecover: true }),

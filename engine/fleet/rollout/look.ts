@@ -62,10 +62,25 @@ export function lookAt(situation: Situation, rollout: FleetRollout): Look {
   const next =
     status.mode === 'Expedited' ? live.find(({ record }) => isDue(record, attempt))?.wave : undefined;
   return {
-    ...{ situation, rollout, status, clock, gate, live, behind, canary },
+    situation,
+    rollout,
+    status,
+    clock,
+    gate,
+    live,
+    behind,
+    canary,
     hold: status.state === 'Running' ? holdOf(situation, rollout, next ?? wave) : undefined,
     schedule: {
-      ...{ rollout, spec, gating, memory, upMs, attempt, wave, control, clock: clock.now },
+      rollout,
+      spec,
+      gating,
+      memory,
+      upMs,
+      attempt,
+      wave,
+      control,
+      clock: clock.now,
       completed: fleet.status?.completedVersions ?? [],
       hasCompleted: situation.rollouts.some((one) => one.status?.state === 'Completed'),
       unapproved: firstUnapproved(situation, rollout),

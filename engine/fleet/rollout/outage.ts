@@ -36,6 +36,8 @@ export function afterOutage({ status, live, clock }: Look): StatusChange {
     state: 'Running',
     step: step === 'Waiting' ? step : 'Updating',
     clock: { now: clock.now, deadlineFrom: clock.now },
-    ...{ pause: undefined, waiting: undefined, lastFailed: undefined },
+    pause: undefined,
+    waiting: undefined,
+    lastFailed: undefined,
   };
 }

@@ -73,7 +73,10 @@ export function recordRollout(situation: Situation): Write[] | undefined {
 
 function countsOf(waves: readonly PlannedWave[]): FleetRollout['spec']['waves'] {
   return waves.map(({ number, name, soak, approval, percent, accounts }) => ({
-    ...{ number, name, soak, ...defined({ approval, percent }) },
+    number,
+    name,
+    soak,
+    ...defined({ approval, percent }),
     accounts: accounts.length,
     members: accounts.reduce((sum, { members }) => sum + members.length, 0),
   }));

@@ -90,7 +90,13 @@ function countWaves(
   failing: readonly Failing[],
 ): WaveCounts[] {
   const waves = spec.waves.map(({ number }): WaveCounts & { unreachable: number } => ({
-    ...{ number, members: 0, converged: 0, failed: 0, unreachable: 0, exempt: 0, failing: 0 },
+    number,
+    members: 0,
+    converged: 0,
+    failed: 0,
+    unreachable: 0,
+    exempt: 0,
+    failing: 0,
   }));
   for (const update of updates) {
     const counts = waves[update.wave];

@@ -28,7 +28,8 @@ export function completeWave(look: Look, proof?: Canary): RolloutChange {
       ...(status.mode === 'CanaryFirst' &&
         (proof !== undefined || isProven(rollout)) && { mode: 'Expedited' }),
       waveStartedAt: timestamp(situation.now),
-      ...{ waiting: undefined, lastFailed: undefined },
+      waiting: undefined,
+      lastFailed: undefined,
       ...(isWatched(look)
         ? { clock: { ...clock, deadlineFrom: clock.now } }
         : { clock: { now: clock.now, deadlineFrom: clock.now }, healthySince: undefined }),
@@ -47,7 +48,9 @@ export function endRollout({ gate, clock, situation, rollout: { spec } }: Look):
       state: isTaken ? 'Completed' : 'Aborted',
       endedAt: timestamp(situation.now),
       ...(following > 0 && { following }),
-      ...{ step: undefined, waiting: undefined, lastFailed: undefined },
+      step: undefined,
+      waiting: undefined,
+      lastFailed: undefined,
       clock: { now: clock.now },
     },
   };

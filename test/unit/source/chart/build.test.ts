@@ -20,10 +20,7 @@ test('An input that was recorded with its ignored files is no upgrade, and its h
     ...{ releaseName: 'shop', namespace: 'apps', values: [], valueNames: [], includeCRDs: true },
     ...{ kubeVersion: undefined, apiVersions: [] },
   };
-  const [former = ''] = formerDigests(
-    { valuesPaths: [], program, folder: '.', files, withIgnored: files, input },
-    undefined,
-  );
+  const [former = ''] = formerDigests({ folder: '.', files, withIgnored: files, input }, undefined);
   const recorded = { input: former, revision: 3, hooks: 'Upgrade' as const, renderRef: 'ref' };
   const status = {
     chart: { revision: 3, renders: [{ ...recorded, passed: ['preSync' as const] }] },
