@@ -14,7 +14,7 @@ const convoy = useConvoy(releases.cluster);
 const pages = usePages(convoy);
 
 /** Two applications in staging and prod, where prod needs an approval. The set fetches only for `push`, and for a command. */
-async function installed() {
+async function installed(include = 'apps/*') {
   const repository = await Repository.create();
   let round = 0;
   const commit = async (fate: Fate = {}) => {
@@ -29,7 +29,7 @@ async function installed() {
   await set.create({
     interval: '1h',
     generators: [
-      { as: 'app', folders: { source: { git }, include: ['apps/*'] } },
+      { as: 'app', folders: { source: { git }, include: [include] } },
       { as: 'env', list: [{ name: 'staging' }, { name: 'prod' }] },
     ],
     application: 'app.name',
@@ -92,7 +92,7 @@ test('After going back, the grid shows the commit that runs, and a pause keeps i
 });
 
 test('Resume rolls out only the commit that its dialog lists', async () => {
-  const { page, push, commit, grid } = await installed();
+  const { page, push, commit, grid } = await installed('apps/web');
   const bad = await push({ fail: 'crash' });
   await set.until('RolloutStopped');
   const fix = await commit();
