@@ -99,7 +99,7 @@ test('Resume rolls out only the commit that its dialog lists', async () => {
   const application = page.getByRole('region', { name: 'Applications' });
   await application
     .getByRole('button', { name: /^Resume/ })
-    .last()
+
     .click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText(bad).first().waitFor();
