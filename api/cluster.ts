@@ -2,7 +2,7 @@ import type { Static } from 'typebox';
 import { commonStatus, leaseStatus, dataKey } from './fragments.ts';
 import { type KindDefinition, AGE, column, ofCondition, wideColumn } from './kind.ts';
 import { clusterIdentity } from './identity.ts';
-import { DEFAULTS } from './limits.ts';
+import { GRANTS, DEFAULTS } from './limits.ts';
 import type { KubeObject } from './object.ts';
 import { NAMESPACE_ENTRY } from './namespaceList.ts';
 import {
@@ -21,8 +21,6 @@ import {
 
 const MAX_NAMESPACES = 1_000;
 
-/** The rights that the Releases of a namespace can get. */
-export const GRANTS = ['cluster-admin', 'edit', 'none'] as const;
 export type Grant = (typeof GRANTS)[number];
 
 const namespacesNeedKubeconfig: KeywordRule = {

@@ -11,12 +11,11 @@ import {
 } from '../../kube/config/kubeconfig.ts';
 import { textOf, unless } from '../../kube/transport/errors.ts';
 import type { ConnectionConfig } from '../../kube/transport/connection.ts';
-import { httpsTransport } from '../../kube/transport/httpsTransport.ts';
+import { UndiciTransport } from '../../kube/transport/undiciTransport.ts';
 import { withRetry } from '../../kube/transport/retry.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import { CLIENT_VERSION } from '../base/version.ts';
-import { proxyOf } from '../../kube/transport/route.ts';
 import { overridden, type Overrides } from './overrides.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { opened as openedObject, refuseNewerObject } from '../../engine/migrate/door.ts';
@@ -232,7 +231,7 @@ export async function withConnection<T>(
 ): Promise<T> {
   const { options } = opened;
   const { token } = options.overrides ?? {};
-  const transport = withRetry(await transportFor(config, options), LIKE_KUBECTL);
+  const transport = withRetry(transportFor(config, options), LIKE_KUBECTL);
   try {
     return await use({
       transport,
@@ -272,20 +271,18 @@ function kubectlFlagsOf(options: ConnectionOptions): string[] {
 /** Timeout without --request-timeout. It is long, because the handshake with a busy API server can be slow. */
 const CONNECT_TIMEOUT_MS = 30_000;
 
-async function transportFor(
+function transportFor(
   config: ConnectionConfig,
   { requestTimeoutMs: timeoutMs, local, networks }: SessionOptions,
-): Promise<Transport> {
+): Transport {
   const limitMs = timeoutMs === 0 ? LONGEST_TIMER_MS : timeoutMs;
-  const options = {
+  return new UndiciTransport(config, {
     userAgent: `kubectl-convoy/${CLIENT_VERSION}`,
     connections: local === true ? 32 : 8,
-    multiplex: local,
     connectTimeoutMs: limitMs ?? CONNECT_TIMEOUT_MS,
-    ...(limitMs === undefined ? {} : { timeoutMs: limitMs }),
-  };
-  if ((proxyOf(config) ?? networks) === undefined) return httpsTransport(config, options);
-  // Only undici supports proxies, and it takes ten times as long to load.
-  const { UndiciTransport } = await import('../../kube/transport/undiciTransport.ts');
-  return new UndiciTransport(config, { ...options, ...(networks && { networks }) });
+    // A slow webhook must not make a command send its write twice.
+    patienceMs: Infinity,
+    ...(limitMs !== undefined && { timeoutMs: limitMs }),
+    ...(networks && { networks }),
+  });
 }

@@ -1,7 +1,7 @@
-import { DEFAULTS } from '../../api/limits.ts';
+import { GRANTS, DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { InstallSettings } from './installation.ts';
-import { type Grant, GRANTS } from '../../api/cluster.ts';
+import type { Grant } from '../../api/cluster.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
 const READS = ['get', 'list', 'watch'];

@@ -138,7 +138,7 @@ const KEEP_ALIVE_MS = 60_000;
 const PATIENCE_MS = 15_000;
 
 /**
- * HTTP/1.1 transport with undici, for long-running programs: a limited pool of kept-alive connections for
+ * HTTP/1.1 transport with undici: a limited pool of kept-alive connections for
  * requests, and one connection for each stream. (HTTP/2 was not faster in measurements.) If a connection
  * stops responding, all connections are replaced, because the others are usually broken too, and the request
  * is repeated once. A create that had succeeded is then rejected with AlreadyExists. Connects on first use.

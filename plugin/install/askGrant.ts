@@ -1,9 +1,10 @@
-import { type Grant, GRANTS } from '../../api/cluster.ts';
+import type { Grant } from '../../api/cluster.ts';
 import { grantText } from '../../engine/installation/grants.ts';
 import type { Invocation } from '../cli/command.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { pad } from '../../client/text/text.ts';
 import { firstLine } from '../cli/io.ts';
+import { GRANTS } from '../../api/limits.ts';
 
 /** Asks which rights Releases get. Without a terminal, they get none. */
 export async function askGrant({ io }: Pick<Invocation, 'io'>, namespace: string): Promise<Grant> {

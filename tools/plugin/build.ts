@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { programOf } from './chunks.ts';
 import { dashboardPage } from '../bundle/dashboardPage.ts';
 import { shippedManifests } from '../bundle/shippedManifests.ts';
+import { trimmedUndici } from '../bundle/trimmed.ts';
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'plugin');
 
@@ -28,7 +29,6 @@ const COSTLY = [
   'engine/sets/functions.ts',
   'engine/source/semver.ts',
   'engine/time/windows.ts',
-  'kube/transport/http2Wire.ts',
   'kube/transport/undiciTransport.ts',
   'runtime/program/log.ts',
   'runtime/web/agent.ts',
@@ -44,7 +44,7 @@ export async function buildPlugin(outfile = PLUGIN_FILE): Promise<void> {
   const apart = [...COSTLY, CONTROLLER].map((file) => join(FOLDER, '..', file));
   const program = await programOf(join(FOLDER, 'main.ts'), {
     apart,
-    plugins: [shippedManifests, dashboardPage],
+    plugins: [shippedManifests, dashboardPage, trimmedUndici],
   });
   await mkdir(dirname(outfile), { recursive: true });
   await writeFile(outfile, `#!/usr/bin/env node\n${program}`);

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { type Cluster, type Grant, GRANTS } from '../../../api/cluster.ts';
+import type { Cluster, Grant } from '../../../api/cluster.ts';
 import { grantText } from '../../../engine/installation/grants.ts';
 import { findLive } from '../../../kube/find.ts';
 import { NAMESPACES } from '../../../kube/resource.ts';
@@ -37,6 +37,7 @@ import { textOf } from '../../../client/lines/text.ts';
 import { type Kept, Target } from './target.ts';
 import { describe, keyOf } from '../../../api/object.ts';
 import { INSTALLER } from '../../install/objects.ts';
+import { GRANTS } from '../../../api/limits.ts';
 
 const DEFAULT_TIMEOUT_MS = 120_000;
 

@@ -1,6 +1,6 @@
 // Who gets which rights from a run of `cluster add` (docs/guides/clusters.md, "One Cluster for several namespaces").
 import pMap from 'p-map';
-import { type Cluster, type Grant, GRANTS } from '../../../api/cluster.ts';
+import type { Cluster, Grant } from '../../../api/cluster.ts';
 import { listsNamespace } from '../../../api/namespaceList.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import { CliProblem } from '../../../client/base/problem.ts';
@@ -10,6 +10,7 @@ import type { KubeClient } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
 import { INSTALLER, resourceOf } from '../../install/objects.ts';
 import { bindingsFor, type Grants, managerOf } from './access.ts';
+import { GRANTS } from '../../../api/limits.ts';
 
 const RBAC = 'rbac.authorization.k8s.io/v1';
 const AT_ONCE = 8;

@@ -6,18 +6,13 @@ import { join } from 'node:path';
 import { TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { execConnection } from '../../../../kube/config/execPlugin.ts';
-import { httpsTransport } from '../../../../kube/transport/httpsTransport.ts';
 import { UndiciTransport } from '../../../../kube/transport/undiciTransport.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
 import { testFolder } from '../../../sources/standIn.ts';
 
 const GET = { method: 'GET', path: '/version' } as const;
-const undici: typeof httpsTransport = (config, options) => new UndiciTransport(config, options);
 
-describe.each([
-  ['node:https', httpsTransport],
-  ['undici', undici],
-])('the client certificate of a login plugin, with %s', (_, make) => {
+describe('the client certificate of a login plugin', () => {
   it.each([
     ['it has expired', '2000-01-01T00:00:00Z'],
     ['the server rejects it', undefined],
@@ -43,7 +38,7 @@ describe.each([
     const { port } = server.address() as AddressInfo;
     const cluster = { server: `https://127.0.0.1:${port}`, caPem: authority.pem, isDirect: true };
     const config = await execConnection(cluster, { command: 'cat', args: [file] }, {});
-    const transport = make(config, { userAgent: 'convoy/test' });
+    const transport = new UndiciTransport(config, { userAgent: 'convoy/test' });
     onTestFinished(() => transport.close());
     expect((await transport.request(GET)).body).toEqual({ user: 'first' });
 

@@ -7,26 +7,18 @@ import { TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { ConnectionConfig } from '../../../../kube/transport/connection.ts';
 import { ApiError, ConnectionError, isRetryable, ProtocolError } from '../../../../kube/transport/errors.ts';
-import { httpsTransport, type HttpsTransportOptions } from '../../../../kube/transport/httpsTransport.ts';
 import type { Transport } from '../../../../kube/transport/transport.ts';
-import { UndiciTransport } from '../../../../kube/transport/undiciTransport.ts';
+import { UndiciTransport, type UndiciTransportOptions } from '../../../../kube/transport/undiciTransport.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
 import { HttpServer, sendJson, status } from '../httpServer.ts';
 
 const GET = { method: 'GET', path: '/version' } as const;
 
-type Options = Partial<HttpsTransportOptions>;
-type Make = (config: ConnectionConfig, options: HttpsTransportOptions) => Transport;
+type Options = Partial<UndiciTransportOptions>;
 
-// Both transports have the same contract, so they must behave the same.
-const MAKERS: [string, Make][] = [
-  ['node:https', httpsTransport],
-  ['undici', (config, options) => new UndiciTransport(config, options)],
-];
-
-describe.each(MAKERS)('a transport with %s', (_name, make) => {
+describe('a transport', () => {
   const to = (server: string, config: Partial<ConnectionConfig> = {}, options: Options = {}): Transport => {
-    const transport = make({ server, ...config }, { userAgent: 'convoy/test', ...options });
+    const transport = new UndiciTransport({ server, ...config }, { userAgent: 'convoy/test', ...options });
     onTestFinished(() => transport.close());
     return transport;
   };
@@ -242,13 +234,6 @@ describe.each(MAKERS)('a transport with %s', (_name, make) => {
       code: 'ERR_TLS_CERT_ALTNAME_INVALID',
     });
     expect((await to(url, { insecure: true }).request(GET)).body).toEqual({ user: null });
-  });
-});
-
-describe('httpsTransport', () => {
-  it('rejects a proxy, which it does not support', () => {
-    const config = { server: 'https://127.0.0.1:1', proxyUrl: 'http://127.0.0.1:2' };
-    expect(() => httpsTransport(config, { userAgent: 'convoy/test' })).toThrow(RangeError);
   });
 });
 
