@@ -20,6 +20,7 @@ import { findProgram, missingProgram } from '../../source/programs/find.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
 import { kustomizationAt } from '../offline/manifests.ts';
 import { objectsIn } from './input.ts';
+import { withoutIdleSchemas } from './idleSchemas.ts';
 
 /** Only the objects of Flux are needed, so encrypted files stay as they are. */
 class NoDecryption extends Decryption {
@@ -76,7 +77,11 @@ export async function builtAt(root: string, content: Content, variables?: Variab
     built.files = found.used.map(realPathOf);
     if (program === undefined) throw missingProgram('kustomize');
     const output = await builtText(
-      { source: { files, archives: [] }, content: { ...content, path: found.path }, bases: [] },
+      withoutIdleSchemas({
+        source: { files, archives: [] },
+        content: { ...content, path: found.path },
+        bases: [],
+      }),
       {
         program,
         helm: { program: await findProgram('helm') },
