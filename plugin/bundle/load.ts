@@ -4,6 +4,7 @@ import type * as sea from 'node:sea';
 import { pathToFileURL } from 'node:url';
 import type * as zlib from 'node:zlib';
 import { CompileCache } from './compileCache.ts';
+import { LateOptimizedWasm } from './wasm.ts';
 
 /** Set by tools/plugin/chunks.ts. */
 declare const BUILD: string;
@@ -33,6 +34,7 @@ export function load(name: string): unknown {
     bundleUrl,
     loadProgram: load,
     loadKnown,
+    LateOptimizedWasm,
   };
   // Strict, as every module is: otherwise the functions of CEL get their strings as objects.
   const code = (): string => `(function(${Object.keys(given).join()}){"use strict";${unpacked(name)}\n})`;

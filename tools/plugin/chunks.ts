@@ -58,7 +58,7 @@ async function chunksOf(entry: string, { apart = [], plugins = [] }: Additions):
     outdir: '/',
     write: false,
     logLevel: 'warning',
-    define: { 'import.meta.url': 'bundleUrl' },
+    define: { 'import.meta.url': 'bundleUrl', 'WebAssembly.Module': 'LateOptimizedWasm' },
   });
   const commonJs = Object.entries(metafile.outputs)
     .filter(([, { entryPoint = '' }]) => metafile.inputs[entryPoint]?.format === 'cjs')
