@@ -1,4 +1,4 @@
-// What the shared dashboard, its installation and the webhook agree on (docs/guides/shared-dashboard.md, "Who may do what").
+// What the shared dashboard, its installation and the webhook agree on (docs/guides/dashboard.md, "Who may do what").
 import type { KubeObject } from './object.ts';
 import { NAME_PATTERN } from './names.ts';
 

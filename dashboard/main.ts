@@ -1,4 +1,4 @@
-// The dashboard for a team (docs/guides/shared-dashboard.md, "Who may do what").
+// The dashboard for a team (docs/guides/dashboard.md, "Who may do what").
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { DASHBOARD_NAME } from '../api/dashboard.ts';

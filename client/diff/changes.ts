@@ -1,4 +1,4 @@
-// What a render is about to do to the cluster, object by object (docs/guides/apply.md, "The list of changes").
+// What a render is about to do to the cluster, object by object (docs/guides/apply.md, "Apply, roll back and delete").
 import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { isOwnedBy, labelledOwner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';

@@ -1,4 +1,4 @@
-// How `diff --base` treats files of SOPS, for which it has no key (docs/guides/git-hosts.md, "Secrets and SOPS").
+// How `diff --base` treats files of SOPS, for which it has no key (docs/guides/git-hosts.md, "The diff of a pull request").
 import { hash } from 'node:crypto';
 import { firstLines } from '../../api/text.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';

@@ -1,4 +1,4 @@
-// Finds the Releases whose input an earlier release of Convoy has misread (docs/operation/upgrade-notes.md, "Input").
+// Finds the Releases whose input an earlier release of Convoy has misread.
 import pMap from 'p-map';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';

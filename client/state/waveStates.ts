@@ -118,7 +118,7 @@ export function runningRender(release: Release): string | undefined {
 export function observedOf(entry: InventoryEntry, renderRef: string | undefined): ObservedObject {
   const { group, kind, namespace, name, health, purged } = entry;
   const key = { group, kind, namespace, name };
-  // Objects that were deleted on purpose after they were healthy still count as healthy (docs/reference/waves.md, "Purge order").
+  // Objects that were deleted on purpose after they were healthy still count as healthy (docs/reference/waves.md, "Jobs").
   if (purged === true) return { key, health: { state: 'Healthy', message: '', since: 0 } };
   if (health === undefined || health.renderRef !== renderRef) return { key, health: undefined };
   return { key, health: ofRecord(health) };

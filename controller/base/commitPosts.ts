@@ -31,7 +31,7 @@ const MAX_PAGES = 20;
 const STALE_MS = 10_000;
 
 /**
- * Posts the statuses of each commit in their order (docs/guides/git-hosts.md, "Delivery"). The host is the record of what was delivered, and
+ * Posts the statuses of each commit in their order (docs/guides/git-hosts.md, "Statuses of commits"). The host is the record of what was delivered, and
  * into which pipeline, so a new controller asks it once.
  */
 export class CommitPosts {

@@ -1,4 +1,4 @@
-// How the controller logs in to a Cluster without a stored token (docs/reference/identity.md, "Clusters").
+// How the controller logs in to a Cluster without a stored token (docs/guides/identity.md, "Clusters").
 import type { Cluster } from '../../api/cluster.ts';
 import { problemOfServer } from '../../engine/identity/hosts.ts';
 import { claimsFor, trustText } from '../../engine/identity/trust.ts';

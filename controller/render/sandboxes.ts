@@ -44,7 +44,7 @@ const LARGE_IDLE_MS = 1_000;
 type ProgramWork = (SourceWork | SandboxCall) & { budget: Budget };
 
 /**
- * Renders sources and reads stored renders in sandboxes (docs/operation/scaling.md, "Size"): several small ones, and one for what needs more
+ * Renders sources and reads stored renders in sandboxes (docs/operation/controller.md, "Size"): several small ones, and one for what needs more
  * memory.
  */
 export class RenderSandboxes {

@@ -7,7 +7,7 @@ import { textOf } from './chart.ts';
 import { mapTemplates, parenthesesPattern, STRING_PATTERN, withCallsPiped } from './templates.ts';
 
 // helm has no access to the cluster. So each call of `lookup` reads a table of answers, and fails with its question if the table lacks it.
-// Convoy then adds the answer, and runs helm again (docs/reference/content-helm.md, "lookup").
+// Convoy then adds the answer, and runs helm again (docs/reference/content-helm.md, "When a chart is rendered").
 
 /** The arguments of a call of `lookup`. An empty name asks for a list. */
 export interface Lookup {

@@ -11,7 +11,7 @@ const SCHEMA = /^(?:charts\/[^/]+\/)*values\.schema\.json$/;
 
 /**
  * Makes sure that helm reads nothing but the chart: it would load any file or URL that a schema names. Other files of the chart become
- * part of the schema, and a schema that needs more is left out (docs/reference/content-helm.md, "Schemas").
+ * part of the schema, and a schema that needs more is left out (docs/reference/content.md, "What a chart sees").
  * @returns the files for helm, and a note for each schema that is not checked
  */
 export function withOwnSchemas(

@@ -7,7 +7,7 @@ import { isLeaf } from './fieldSet.ts';
 import { managedFieldsOf } from './mark.ts';
 import { type Owners, ownersOf, withParts } from './yielded.ts';
 
-// What Convoy applies to an object while emergency edits are allowed (docs/guides/emergency-edits.md, "What stays").
+// What Convoy applies to an object while emergency edits are allowed (docs/reference/drift.md, "Emergency edits").
 
 /** The path that stands for all fields. */
 export const ALL_FIELDS = '';

@@ -9,7 +9,7 @@ import { mostCommon } from './state/versions.ts';
 import { MAX_COMPLETED_VERSIONS } from '../../api/limits.ts';
 
 /**
- * A new Fleet takes the version that it finds as completed, if the members pass with it (docs/guides/fleet.md, "A new Fleet"). It tries until it
+ * A new Fleet takes the version that it finds as completed, if the members pass with it (docs/reference/fleet.md, "A new Fleet"). It tries until it
  * has changed the version of a member, since the first reports may come later.
  */
 export function adoptVersion(situation: Situation): Write[] | undefined {

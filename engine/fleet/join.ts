@@ -11,7 +11,7 @@ import { joinedWaveOf } from './members/waves.ts';
 
 /**
  * Adds members that have joined during a rollout to the wave of their account. Those of new accounts join the last wave. A wave that is
- * under way takes them only when it has completed, or it might never (docs/guides/fleet-members.md, "Members that join or return").
+ * under way takes them only when it has completed, or it might never (docs/reference/fleet.md, "Members").
  */
 export function joinWaves(situation: Situation): Write[] | undefined {
   const { members, waves, updates, updateOf, now } = situation;

@@ -38,7 +38,7 @@ export interface Decision {
 }
 
 /**
- * One tick of a Fleet (docs/reference/fleet-gate.md, "How a wave proceeds"). The first step that has something to write ends the tick; a tick without writes is the
+ * One tick of a Fleet (docs/reference/fleet.md, "The gate"). The first step that has something to write ends the tick; a tick without writes is the
  * last one until something changes or time passes.
  */
 export function tick(observation: Observation): Decision {

@@ -1,4 +1,4 @@
-// Which versions of a Release have passed (docs/reference/rollout.md, "Hooks after the sync").
+// Which versions of a Release have passed (docs/reference/rollout.md, "What happens when it fails").
 import type { Release, ReleaseStatus, RenderRecord } from '../../api/release.ts';
 
 /** Whether it is ready without any look at its objects, which only an earlier Convoy allows. */

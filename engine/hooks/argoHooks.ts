@@ -5,7 +5,7 @@ import { listIn, weightOf } from '../objects/helmAnnotations.ts';
 import { kindRank, objectsOfPlan, type Plan, type PlannedHook } from '../plan/plan.ts';
 import { hasResult } from './chartHook.ts';
 
-// Where the hooks of Argo CD differ from those of Helm (docs/guides/from-argo-cd.md, "Hooks"). None of it is in the render, whose digest
+// Where the hooks of Argo CD differ from those of Helm (docs/guides/from-argo-cd.md, "Annotations"). None of it is in the render, whose digest
 // would change.
 
 export function isOfArgo({ content }: Release['spec']): boolean {

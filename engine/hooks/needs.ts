@@ -8,7 +8,7 @@ import { isRoleBinding, type PlannedObject } from '../plan/plan.ts';
 import type { Hook } from './hook.ts';
 
 /**
- * The objects of a render without which hooks cannot run (docs/reference/hooks.md, "What a hook needs"). Hooks of a chart get only what Helm
+ * The objects of a render without which hooks cannot run (docs/reference/hooks.md, "Lifecycle hooks"). Hooks of a chart get only what Helm
  * would give them, and their own types.
  */
 export function neededByHooks(

@@ -1,4 +1,4 @@
-// What a provider has to trust, and what it reads from a ServiceAccount (docs/reference/identity.md, "The token").
+// What a provider has to trust, and what it reads from a ServiceAccount (docs/guides/identity.md, "Logins without stored passwords").
 import type { Provider } from '../../api/identity.ts';
 
 export const ROLE_ARN = 'eks.amazonaws.com/role-arn';

@@ -96,7 +96,7 @@ function lostIn({ secret, settings }: Found): Finding[] {
     COPIED.includes(key) || (key === 'username' && COPIED.some((one) => settings.has(one)));
   const keys = [...settings.keys()].filter((key) => !HARMLESS.test(key) && !isCopied(key));
   const why =
-    'the handover does not copy this: if the source needs it, create a Secret with the keys of Convoy, and name it in secretRef (docs/reference/source-kinds.md)';
+    'the handover does not copy this: if the source needs it, create a Secret with the keys of Convoy, and name it in secretRef (docs/reference/sources.md)';
   return keys.length === 0
     ? []
     : [{ field: `Secret ${secret.metadata.name}: ${keys.join(', ')}`, fate: 'edit', why }];

@@ -1,4 +1,4 @@
-// The limits that projects and cluster Secrets put on an Application (docs/guides/import.md, "Protections and logins").
+// The limits that projects and cluster Secrets put on an Application (docs/guides/import.md, "What ready means").
 import type { KubeObject } from '../../api/object.ts';
 import { textAt } from '../objects/pointer.ts';
 import { settingsIn } from './argoLogins.ts';
@@ -57,7 +57,7 @@ function readProject(project: Fields, application: KubeObject): void {
     project.report(
       'edit',
       'syncWindows',
-      'a Release ignores sync windows, and deploys at any time: set syncPolicy.mode to Manual, or use a Fleet with windows (docs/reference/fleet-pacing.md)',
+      'a Release ignores sync windows, and deploys at any time: set syncPolicy.mode to Manual, or use a Fleet with windows (docs/reference/fleet.md)',
     );
   const allowsAll = (field: string, ...keys: string[]): boolean =>
     listOf(field).some(

@@ -3,7 +3,7 @@ import { Fields } from './fields.ts';
 import { generatedAmong, withStableNames } from './generatedNames.ts';
 import type { Foreign, Imported, Made } from './imported.ts';
 
-// What an object of Flux gets from the Kustomization that applies it (docs/guides/from-flux.md, "Order").
+// What an object of Flux gets from the Kustomization that applies it (docs/guides/from-flux.md, "Fields").
 
 /** Flux puts these labels on each object that a Kustomization applies. */
 export const PARENT = {

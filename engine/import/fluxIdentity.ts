@@ -12,7 +12,7 @@ const CLOUDS = new Map<string, Exclude<Identity['provider'], 'Kubernetes'>>([
   ['azure', 'Azure'],
 ]);
 
-const GUIDE = 'docs/reference/identity.md';
+const GUIDE = 'docs/guides/identity.md';
 
 /** Reads the two fields of a source of Flux. `there` is the namespace of that source, and `here` that of the Release. */
 export function withIdentity(

@@ -7,7 +7,7 @@ import { textAt, valueAt } from '../objects/pointer.ts';
 import { keepsPodsRunning } from '../pods/workload.ts';
 import type { Replicas } from './adapter.ts';
 
-// Whether the pods of a member run its version (docs/guides/fleet-members.md, "When a member runs a version").
+// Whether the pods of a member run its version (docs/reference/fleet.md, "Members").
 
 /** What a live workload says about its pods. */
 export interface WorkloadPods extends Replicas {

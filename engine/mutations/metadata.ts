@@ -19,7 +19,7 @@ export const setLabels: Change = (object, { labels = {} }, writer) => {
 /**
  * Returns the annotations that syncWave mutations add to an object; used by the renderer and by the admission
  * webhook. The mutations are applied in order, so targets can match annotations of earlier ones. Without a timeout,
- * an existing sync-timeout remains (docs/reference/mutations.md, "Mutations").
+ * an existing sync-timeout remains (docs/reference/content.md, "Mutations").
  * @returns empty if no mutation targets the object
  */
 export function syncWaveAnnotations(

@@ -59,7 +59,7 @@ const CHANGES: Readonly<Record<Mutation['type'], Change>> = {
 };
 
 /**
- * Applies the mutations of a Release in order, without modifying the given objects (docs/reference/mutations.md, "Mutations"). If a
+ * Applies the mutations of a Release in order, without modifying the given objects (docs/reference/content.md, "Mutations"). If a
  * mutation fails for an object, the error is added to `problems` and the object is dropped. A mutation that matches
  * no object adds a warning.
  * @param sources objects with their namespaces already set, so that targets can match them

@@ -78,7 +78,7 @@ const FIELDS: readonly ((target: MutationTarget, object: KubeObject) => boolean)
 ];
 
 /**
- * Whether a target matches an object. All fields must match; without a target, every object matches (docs/reference/mutations.md,
+ * Whether a target matches an object. All fields must match; without a target, every object matches (docs/reference/content.md,
  * "Mutations").
  */
 export function targets(target: MutationTarget | undefined, object: KubeObject): boolean {

@@ -6,7 +6,7 @@ import { NeedsIndex } from './plan.ts';
 
 /**
  * Checks the order of dependent objects: an object must not be applied before its Namespace or type, deleted after
- * it, or purged before it is applied (docs/reference/waves.md, "Rules of order").
+ * it, or purged before it is applied (docs/reference/waves.md, "Stages").
  * @returns a message for each violation, with both objects, both numbers and the solution
  */
 export function orderProblems(objects: readonly KubeObject[]): string[] {

@@ -1,4 +1,4 @@
-// Which existing objects `apply` takes only with `--take-ownership` (docs/guides/apply.md, "Objects that exist already").
+// Which existing objects `apply` takes only with `--take-ownership` (docs/guides/apply.md, "When apply refuses").
 import type { ObjectMeta } from '../../api/object.ts';
 import { describeOwner, isOwnedBy, labelledRelease } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';

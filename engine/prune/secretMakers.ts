@@ -1,4 +1,4 @@
-// Which custom resources make a Secret (docs/reference/deletion.md, "A Secret that gives way to an operator").
+// Which custom resources make a Secret (docs/reference/deletion.md, "Is it still in use?").
 import { keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { textAt } from '../objects/pointer.ts';
 import { isCustom } from './data.ts';

@@ -3,7 +3,7 @@ import type { Release } from '../../api/release.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { problem } from '../objects/errors.ts';
 
-/** Whether a render without objects is accepted (docs/reference/sources.md, "Objects of Argo CD and Flux"). */
+/** Whether a render without objects is accepted (docs/reference/content.md, "Objects of Argo CD and Flux"). */
 export function mayBeEmpty(release: Release): boolean {
   return isAnnotated(release) || isEmptySoFar(release);
 }

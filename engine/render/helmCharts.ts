@@ -1,4 +1,4 @@
-// Reads `helmCharts` of a kustomization as kustomize does (docs/reference/content-kustomize.md, "Charts").
+// Reads `helmCharts` of a kustomization as kustomize does (docs/reference/content.md, "Kustomizations").
 import { posix } from 'node:path';
 import { problem } from '../objects/errors.ts';
 import { isMap, isRawNumber } from '../objects/value.ts';

@@ -1,4 +1,4 @@
-// Notices changes of what `content.leaveOut` removes, since they have no effect (docs/reference/sources.md, "Objects of Argo CD and Flux").
+// Notices changes of what `content.leaveOut` removes, since they have no effect (docs/reference/content.md, "Objects of Argo CD and Flux").
 import { hash } from 'node:crypto';
 import { MAX_LEFT_OUT } from '../../api/limits.ts';
 import { describe, keyOf, type KubeObject } from '../../api/object.ts';

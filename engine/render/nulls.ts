@@ -42,7 +42,7 @@ const OF_CONVOY: NullRules = {
 };
 
 /**
- * Returns an object without the fields that are null, which means "not set" (docs/reference/sources.md, "Empty fields"). Of custom
+ * Returns an object without the fields that are null, which means "not set" (docs/reference/sources.md, "What is rejected"). Of custom
  * resources, only the metadata is changed: their CRD may give null a meaning. Parts without a null are shared with the given
  * object, which is not modified.
  */

@@ -3,7 +3,7 @@ import type { Content } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
 
-// What a Release leaves to the tool that it was imported from (docs/reference/sources.md, "Objects of Argo CD and Flux").
+// What a Release leaves to the tool that it was imported from (docs/reference/content.md, "Objects of Argo CD and Flux").
 
 export type Tool = NonNullable<Content['leaveOut']>[number];
 

@@ -42,7 +42,7 @@ export function variablesInUse(
 }
 
 /**
- * Replaces the variables in a file, and `$$` with a dollar sign (docs/reference/variables.md, "Variables"). References in values and in comments
+ * Replaces the variables in a file, and `$$` with a dollar sign (docs/reference/content.md, "Variables"). References in values and in comments
  * are not replaced.
  * @param problems receives an error for each variable without a value
  * @throws RenderError if the values add too much

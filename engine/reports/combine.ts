@@ -24,7 +24,7 @@ export interface ReportingPod {
 const STALE_MS = 60_000;
 
 /**
- * Combines the reports of the pods of one Release (docs/reference/health.md, "Reports of pods").
+ * Combines the reports of the pods of one Release (docs/reference/fleet.md, "Reports of pods").
  * @param before the last result, with the counters of each pod
  * @param wanted fields that are signals of a Fleet
  */

@@ -3,7 +3,7 @@ import { type FieldValue, fieldsIn, type PodField } from './podFields.ts';
 /** The memory pressure of a pod, by the number in its report. */
 export const PRESSURES = ['none', 'high', 'critical'] as const;
 
-/** What a pod reports about itself (docs/reference/health.md, "Reports of pods"). Fields that it does not have are undefined. */
+/** What a pod reports about itself (docs/reference/fleet.md, "Reports of pods"). Fields that it does not have are undefined. */
 export interface PodReport {
   ready?: boolean | undefined;
   serving?: boolean | undefined;

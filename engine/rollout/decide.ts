@@ -22,7 +22,7 @@ export interface RolloutDecision {
 }
 
 /**
- * Decides about the rollout of a Release, both before and after its render is applied (docs/reference/rollout.md, "States").
+ * Decides about the rollout of a Release, both before and after its render is applied (docs/reference/applying.md, "The state of a rollout").
  * The function is idempotent: with its own result as input, the decision stays the same.
  */
 export function decideRollout(situation: Situation): RolloutDecision {

@@ -8,7 +8,7 @@ import { publicUrl } from '../source/urlSecrets.ts';
 const known = new WeakMap<Revision['releases'], Map<string, string>>();
 
 /**
- * Returns the name of the application of a Release (docs/reference/set-rollouts.md, "Applications"). Without `spec.application`, it is guessed
+ * Returns the name of the application of a Release (docs/reference/sets.md, "Rollouts"). Without `spec.application`, it is guessed
  * from the folder or the chart.
  */
 export function applicationsIn(releases: Revision['releases']): (release: Release) => string {

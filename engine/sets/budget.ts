@@ -1,6 +1,6 @@
 import { ExpansionError } from './errors.ts';
 
-// What the expansion of one set may cost. It runs in the main process of the controller (docs/reference/sets.md, "Limits").
+// What the expansion of one set may cost. It runs in the main process of the controller (docs/reference/limits.md, "Sets").
 
 /** A few seconds of CPU time. A step is that of an expression. */
 const MAX_STEPS = 10_000_000;

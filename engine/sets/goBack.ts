@@ -1,4 +1,4 @@
-// What `fleet set-version` does to the record of a set (docs/reference/set-rollouts.md, "Go back").
+// What `fleet set-version` does to the record of a set (docs/reference/sets.md, "Going back").
 //
 // An example. The set has the applications cart and search, each in staging and production. Revision r1 is completed. The commit of r2
 // changes both, and has reached staging. A user runs `fleet set-version r1 --application cart --expedite`:

@@ -5,7 +5,7 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { applicationOf, digestOf } from '../revisions/revision.ts';
 
-// One commit can move objects between Releases of a set, which get it at different times (docs/reference/sets.md, "Moving objects").
+// One commit can move objects between Releases of a set, which get it at different times (docs/reference/deletion.md, "Moving objects to another Release").
 
 const MAX_TWINS = 20;
 

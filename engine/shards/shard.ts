@@ -12,7 +12,7 @@ export interface ControllerShard {
 }
 
 /**
- * Whether a shard manages a cluster with all its Releases, which may wait for each other (docs/operation/scaling.md,
+ * Whether a shard manages a cluster with all its Releases, which may wait for each other (docs/operation/controller.md,
  * "Shards").
  * @param cluster `namespace/name` of a Cluster; `namespace/` for Releases of a namespace without a Cluster
  */

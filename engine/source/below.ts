@@ -1,4 +1,4 @@
-// Whether an address lies below the URL of a shared login, however a server resolves it (docs/reference/source-kinds.md, "Shared logins").
+// Whether an address lies below the URL of a shared login, however a server resolves it (docs/guides/many-teams.md, "Shared logins").
 import { parseGitUrl } from './gitUrl.ts';
 
 /** Up to the path: `https://host`, or `git@host:`. */

@@ -26,7 +26,7 @@ export interface FoundConfigMaps {
 }
 
 /**
- * Returns the files and archives in the ConfigMaps of a source (docs/reference/source-kinds.md, "configMap").
+ * Returns the files and archives in the ConfigMaps of a source (docs/reference/sources.md, "In the cluster").
  * @throws SourceError if a ConfigMap or key does not exist
  */
 export function filesOfConfigMaps(source: ConfigMapSource, found: FoundConfigMaps): Fetched {

@@ -2,7 +2,7 @@ import semver, { type SemVer } from 'semver';
 import { SourceError } from './fetched.ts';
 
 /**
- * Returns the tag with the highest version in a range, by the rules of Helm and Flux (docs/reference/source-kinds.md, "Ranges of versions").
+ * Returns the tag with the highest version in a range, by the rules of Helm and Flux (docs/reference/sources.md, "Git").
  * @throws SourceError if the range is not valid
  */
 export function newest(range: string, tags: readonly string[]): string | undefined {

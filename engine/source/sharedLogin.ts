@@ -1,4 +1,4 @@
-// A login that an administrator gives to many namespaces (docs/reference/source-kinds.md, "Shared logins").
+// A login that an administrator gives to many namespaces (docs/guides/many-teams.md, "Shared logins").
 import { listsNamespace, NAMESPACE_ENTRY } from '../../api/namespaceList.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { below, belowGit, isPlainAddress } from './below.ts';

@@ -23,7 +23,7 @@ const STANDARD = [
 export type IsIgnored = (path: string, mayBeFolder?: boolean) => boolean;
 
 /**
- * Whether Flux leaves a file out (docs/reference/sources.md, "Ignored files"). Unlike in Git, a rule can bring back a file of an ignored folder.
+ * Whether Flux leaves a file out (docs/reference/sources.md, "Content types"). Unlike in Git, a rule can bring back a file of an ignored folder.
  * A folder with unknown files, such as a submodule, is left out only if no rule may do that.
  * @param files those named `.sourceignore`, each after the ones above it
  */

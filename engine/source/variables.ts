@@ -22,7 +22,7 @@ const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /**
  * Returns the variables of a Release. Later entries of `variablesFrom` override earlier ones, and `variables`
- * overrides them all (docs/reference/variables.md, "Variables").
+ * overrides them all (docs/reference/content.md, "Variables").
  * @param namespace namespace of the objects
  * @param found the object for each entry of `variablesFrom`; undefined if it does not exist
  * @throws SourceError if a required object does not exist or a value is not text

@@ -5,7 +5,7 @@ import type { AllowedDrift, Release } from '../../api/release.ts';
 import { wasHealthyBeforeOutage } from '../health/outage.ts';
 import { conditionOf } from './conditions.ts';
 
-// When emergency edits are allowed (docs/guides/emergency-edits.md, "The end"). Times are in milliseconds since the epoch.
+// When emergency edits are allowed (docs/reference/drift.md, "Emergency edits"). Times are in milliseconds since the epoch.
 
 const WARN_BEFORE_MS = 15 * 60_000;
 /** The longest edit must also be allowed if the clock of its writer is a little ahead. */

@@ -7,7 +7,7 @@ import { FORMAT } from '../../api/format.ts';
 import { lastHooksIn } from './stranded.ts';
 
 // The checkpoint is the part of a status that cannot be observed again. The inventory has it, since backups leave statuses out
-// (docs/operation/backup-contents.md, "What Convoy remembers"). Each change of it costs a write, so it leaves out what is only under way.
+// (docs/operation/backup.md, "What Convoy remembers"). Each change of it costs a write, so it leaves out what is only under way.
 
 export interface Checkpoint {
   status: ReleaseStatus;

@@ -4,7 +4,7 @@ import { omit } from '../objects/value.ts';
 import { begunInstall, lacksPostInstall, owesPostInstall } from './chartStatus.ts';
 import { CHART_FORMAT } from '../migrate/charts.ts';
 
-// An installation is a release name in a namespace whose objects exist (docs/reference/content-helm.md, "Install or upgrade").
+// An installation is a release name in a namespace whose objects exist (docs/reference/hooks.md, "Install or upgrade").
 
 /** The input of a chart that is about to be rendered. */
 export interface WantedChart {

@@ -57,7 +57,7 @@ function ofIdentity(
     return ['Fix spec.kubeconfig:', `kubectl -n ${namespace} edit ${CLUSTERS} ${name}`];
   return reason === 'AccessDenied'
     ? [
-        'Do what the message above says (docs/reference/identity.md). Convoy retries automatically, at least every 30 s.',
+        'Do what the message above says (docs/guides/identity.md). Convoy retries automatically, at least every 30 s.',
       ]
     : undefined;
 }

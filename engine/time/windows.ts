@@ -18,7 +18,7 @@ const known = new WeakMap<
   { from: number; to: number; closure: Closure | undefined }
 >();
 
-/** @returns undefined if members may be updated at this time (docs/reference/fleet-pacing.md, "Windows") */
+/** @returns undefined if members may be updated at this time (docs/reference/fleet.md, "Windows") */
 export function closureAt(windows: readonly FleetWindow[] | undefined, at: number): Closure | undefined {
   if (windows === undefined) return undefined;
   const before = known.get(windows);

@@ -1,4 +1,4 @@
-// The refusal of `apply` to take what is not its own (docs/guides/apply.md, "Objects that exist already").
+// The refusal of `apply` to take what is not its own (docs/guides/apply.md, "When apply refuses").
 import { describe, groupOf, isNamespace, keyString, type KubeObject } from '../../api/object.ts';
 import { isOwnedByAnother } from '../../api/ownership.ts';
 import { count, firstLines } from '../../api/text.ts';

@@ -65,7 +65,7 @@ function page(layout: Page, findings: Finding[], passed: number, facts: Facts): 
     [
       ...(format === undefined
         ? []
-        : [`The installed CRDs are of format ${format} (docs/operation/upgrade-notes.md).`]),
+        : [`The installed CRDs are of format ${format}. CHANGELOG.md has the upgrade steps.`]),
       `${paint('✔', 'good')} ${count(passed, 'check')} passed${isOnlyLocal(facts) ? '; no controller is installed, and all Releases use --local' : ''}${unread}`,
     ],
   ]);

@@ -1,4 +1,4 @@
-// In a terminal, `fleet expedite` hurries no commit that the user has not seen (docs/reference/set-rollouts.md, "Commands").
+// In a terminal, `fleet expedite` hurries no commit that the user has not seen (docs/reference/fleet.md, "The Fleet of a set").
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';

@@ -1,4 +1,4 @@
-// An export shows the cluster at one time, so `--check` has to ask the repository (docs/guides/import.md, "An export gets old").
+// An export shows the cluster at one time, so `--check` has to ask the repository (docs/guides/import.md, "Write a folder").
 import { describe, keyOf } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { Git } from '../../client/base/git.ts';

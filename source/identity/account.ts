@@ -1,4 +1,4 @@
-// A ServiceAccount as the one who logs in (docs/reference/identity.md, "The token").
+// A ServiceAccount as the one who logs in (docs/guides/identity.md, "Logins without stored passwords").
 import type { Provider } from '../../api/identity.ts';
 import { jsonObjectIn } from '../../api/json.ts';
 import type { KubeObject } from '../../api/object.ts';

@@ -1,4 +1,4 @@
-// Keeps logins in memory, and renews them (docs/reference/identity.md, "Renewal").
+// Keeps logins in memory, and renews them (docs/guides/identity.md, "Logins without stored passwords").
 import { LRUCache } from 'lru-cache';
 import { SourceError } from '../../engine/source/fetched.ts';
 

@@ -14,7 +14,7 @@ import { kustomize, type KustomizeCall } from './build.ts';
 
 export type PostRenderers = NonNullable<NonNullable<Content['helm']>['postRenderers']>;
 
-/** Runs kustomize over the output of helm, without `crds/` (docs/reference/content-helm.md, "Post-renderers"). @throws RenderError */
+/** Runs kustomize over the output of helm, without `crds/` (docs/reference/content-helm.md, "Dependencies"). @throws RenderError */
 export async function postRendered(
   texts: readonly TextFile[],
   renderers: PostRenderers,

@@ -5,7 +5,7 @@ import type { SourceFile } from '../../engine/source/files.ts';
 import type { ProgramFailed, ProgramLimits } from '../../runtime/sandbox/program.ts';
 import { parseDuration } from '../../api/duration.ts';
 
-/** What one run of helm or kustomize may use (docs/operation/scaling.md, "Size"). */
+/** What one run of helm or kustomize may use (docs/operation/controller.md, "Size"). */
 export interface Budget {
   memoryMiB: number;
   cpuMs: number;
@@ -17,7 +17,7 @@ export interface Budget {
 
 export const DEFAULT_BUDGET: Budget = { memoryMiB: 512, cpuMs: 20_000 };
 
-/** What the controller and the process that starts a program need beside it (docs/operation/scaling.md, "Size"). */
+/** What the controller and the process that starts a program need beside it (docs/operation/controller.md, "Size"). */
 const RESERVED_MIB = 384;
 const LEAST_MIB = 96;
 

@@ -11,7 +11,7 @@ let loop: { file: string; resident: Resident } | undefined;
 
 /**
  * Runs helm. Its start takes seven times as long as the render of a small chart, so the controller gives those to `helm-loop` if that is
- * beside helm (docs/reference/content-helm.md, "Small charts"). Only helm itself can exceed a limit.
+ * beside helm (docs/operation/controller.md, "Size"). Only helm itself can exceed a limit.
  * @throws ProgramFailed
  */
 export async function runHelm(

@@ -8,7 +8,7 @@ import type { SourceArchive, SourceFile } from '../../engine/source/files.ts';
 import { type Gap, mayBeFolder } from '../../engine/source/gaps.ts';
 import { leadsUp } from '../../engine/source/paths.ts';
 
-/** Limits for the unpacked archives of one source (docs/reference/source-kinds.md, "configMap"). */
+/** Limits for the unpacked archives of one source (docs/reference/sources.md, "In the cluster"). */
 export const MAX_BYTES = 64 * 1024 * 1024;
 const MAX_FILES = 10_000;
 /** Upper limit for the headers and padding of each entry in a tar file (bytes). */

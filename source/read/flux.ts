@@ -75,7 +75,7 @@ export async function fluxRemoteOf(
         const forwarded = await options.throughCluster?.(new URL(url), ({ href }) => from(href));
         if (forwarded !== undefined) return forwarded;
         throw new SourceError(
-          `the artifact of ${what} cannot be fetched: ${error.cause.message}: if the network policies of Flux block it, apply manifests/flux/networkpolicy.yaml (docs/reference/source-kinds.md, "Network policies")`,
+          `the artifact of ${what} cannot be fetched: ${error.cause.message}: if the network policies of Flux block it, apply manifests/flux/networkpolicy.yaml (docs/reference/sources.md, "Flux")`,
           { cause: error },
         );
       });

@@ -6,7 +6,7 @@ import { secretData, type NamespaceReader } from './secretOf.ts';
 
 const CONCURRENCY = 4;
 
-/** Reads the files in Secrets (docs/reference/source-kinds.md, "secret"). @throws SourceError if one of them cannot be read */
+/** Reads the files in Secrets (docs/reference/sources.md, "In the cluster"). @throws SourceError if one of them cannot be read */
 export async function fetchSecrets(names: readonly string[], place: NamespaceReader): Promise<Fetched> {
   const read = async (name: string): Promise<[string, string][]> => {
     const what = `the source Secret ${name} in ${place.namespace}`;

@@ -26,7 +26,7 @@ export const NONE_IS_READ = (): boolean => false;
 
 /**
  * The files of a source. Only those that are read count toward its limits, so that a source can be a large repository.
- * Each method throws the error of a gap that it meets (docs/reference/sources.md, "What cannot be read").
+ * Each method throws the error of a gap that it meets (docs/reference/sources.md, "What is rejected").
  */
 export class SourceTree {
   readonly #storage: Storage;

@@ -1,5 +1,5 @@
 // Copies the ConfigMaps that Releases read for variables and values into their specs, so that an edit goes through the waves
-// (docs/reference/set-rollouts.md, "What goes through the waves").
+// (docs/reference/sets.md, "What goes through the waves").
 import pMap from 'p-map';
 import type { Content, Release } from '../../api/release.ts';
 import { digestOf, withDigest } from '../../engine/revisions/revision.ts';

@@ -1,4 +1,4 @@
-// Makes the environment of sops from the identity of a Release (docs/reference/identity.md, "SOPS").
+// Makes the environment of sops from the identity of a Release (docs/guides/identity.md, "Logins without stored passwords").
 import type { Provider } from '../../api/identity.ts';
 import { VAULT_NEEDS } from '../../engine/admission/identity.ts';
 import { regionOfKey } from '../../engine/identity/hosts.ts';

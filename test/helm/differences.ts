@@ -12,7 +12,7 @@ export interface Comparison {
 }
 
 interface Difference {
-  /** The row in the manual (docs/reference/content-helm.md, "Differences from Helm"). */
+  /** The row in the manual (docs/guides/from-helm.md, "Differences from Helm"). */
   row: [when: string, helm: string, convoy: string];
   /** Absent if the sequences avoid the case, or if the comparison does not see it. */
   explains?: (comparison: Comparison) => boolean;
@@ -82,7 +82,7 @@ export const DIFFERENCES: readonly Difference[] = [
     row: [
       'an upgrade has random values in a Secret or ConfigMap',
       'makes new ones',
-      '[keeps the live ones](#generated-values)',
+      '[keeps the live ones](../reference/content-helm.md#generated-values)',
     ],
     explains: ({ fact, convoy, past }) =>
       fact.endsWith(' random') && convoy !== undefined && convoy === past.at(-2)?.facts[fact],
@@ -91,7 +91,7 @@ export const DIFFERENCES: readonly Difference[] = [
     row: [
       'a version changes a ConfigMap or Secret that pods read at their start',
       'leaves the pods',
-      '[replaces them](applying.md#changed-settings)',
+      '[replaces them](../reference/applying.md#changed-settings)',
     ],
   },
   {
@@ -134,7 +134,7 @@ export const DIFFERENCES: readonly Difference[] = [
     row: [
       'you edit a value that the chart neither generates nor looks up',
       'leaves it until the next upgrade',
-      '[corrects it](drift.md)',
+      '[corrects it](../reference/drift.md)',
     ],
   },
 ];

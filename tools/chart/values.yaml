@@ -20,7 +20,7 @@ controller:
   env: []
   volumes: []
   volumeMounts: []
-  # The memory limit also sets the memory for renders (docs/operation/scaling.md).
+  # The memory limit also sets the memory for renders (docs/operation/controller.md).
   resources:
     requests: { cpu: 50m, memory: 96Mi, ephemeral-storage: 2Gi }
     limits: { memory: 1Gi }
@@ -49,7 +49,7 @@ webhook:
   port: 8443
   # Gives wave annotations to objects that other tools create. GKE Autopilot refuses it.
   syncWave: true
-# The dashboard for a team (docs/guides/shared-dashboard.md). It runs only if it has an address.
+# The dashboard for a team (docs/guides/dashboard.md). It runs only if it has an address.
 dashboard:
   url: ''
   oidcIssuer: ''

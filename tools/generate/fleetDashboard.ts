@@ -84,7 +84,7 @@ function variable(name: 'namespace' | 'fleet', selector: string): QueryVariableB
     .refresh(VariableRefresh.OnTimeRangeChanged);
 }
 
-/** The Grafana dashboard for one Fleet, which explains a paused rollout without a shell (docs/guides/fleet.md, "Metrics and alerts"). */
+/** The Grafana dashboard for one Fleet, which explains a paused rollout without a shell (docs/operation/monitoring.md, "Alerts"). */
 export function fleetDashboard(): Dashboard {
   const info = ofFleet('rollout_info', ['state', 'version', 'source_version', 'mode']);
   const panels: [string, Builder<Panel>[]][] = [

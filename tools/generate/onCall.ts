@@ -190,7 +190,7 @@ function overview(): string {
 
 This says what the Release waits for, and what to do. Its first line names the reason, which has a page here.
 See also: [objects wait for their prune](PruneWaiting.md), [a Cluster is not connected](#a-cluster-is-not-connected), [a health rule does not work](#a-health-rule-does-not-work),
-[the rollout of a fleet is paused](../operation/fleet-paused.md), [waiting in a pipeline](#in-a-pipeline).
+[the rollout of a fleet is paused](../guides/fleet.md#a-rollout-is-paused), [waiting in a pipeline](#in-a-pipeline).
 
 ${WHY}
 

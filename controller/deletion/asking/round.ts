@@ -18,7 +18,7 @@ const TRIES = 3;
 const AT_ONCE = 4;
 
 /**
- * Asks the Releases that could want objects which leave this one (docs/reference/handover.md, "Who is asked").
+ * Asks the Releases that could want objects which leave this one (docs/reference/deletion.md, "Moving objects to another Release").
  * @throws ApiError, ConnectionError if it cannot be known which Releases there are
  */
 export async function askNeighbors(

@@ -15,7 +15,7 @@ import { deleteObjects } from './deleteObjects.ts';
 const WAIT_MS = 10_000;
 
 /**
- * Deletes the objects whose purge-order is reached at the end of a wave (docs/reference/waves.md, "Purge order"). The inventory is written first, so
+ * Deletes the objects whose purge-order is reached at the end of a wave (docs/reference/waves.md, "Jobs"). The inventory is written first, so
  * that a Job does not run twice if the controller is killed.
  * @param next the next wave; undefined after the last one
  * @param healthOf undefined without health assessment, and then purges do not wait

@@ -8,7 +8,7 @@ import { deleteObjects } from '../../deletion/objects/deleteObjects.ts';
 import { Halt } from '../../base/halt.ts';
 import { recordsOf } from '../../../engine/plan/jobRecord.ts';
 
-// A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs that have ended").
+// A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs").
 // `status.jobs` records that for each render that the Release can go back to.
 
 /** Before an apply: marks the Jobs of the render that have ended and are removed or replaced, so that they are not applied again. */

@@ -17,7 +17,7 @@ import { policyOf } from '../../../engine/objects/policy.ts';
 const NAMED = 10;
 const ONLY_OBJECTS = 'data is not judged';
 
-/** Once a new render is applied, asks the API server whether the last healthy one could replace it (docs/reference/rollout.md, "Will it go back"). */
+/** Once a new render is applied, asks the API server whether the last healthy one could replace it (docs/reference/applying.md, "The state of a rollout"). */
 export async function testRollback(
   run: ReleaseRun,
   current: CurrentRender,

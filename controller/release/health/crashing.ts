@@ -1,4 +1,4 @@
-// Tells a set whether a Release that is not ready is crashing or only starting (docs/reference/set-rollouts.md, "The rules").
+// Tells a set whether a Release that is not ready is crashing or only starting (docs/reference/sets.md, "Rollouts").
 import { describe, type ObjectKey } from '../../../api/object.ts';
 import { podsOf } from '../../../apply/live/pods.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';

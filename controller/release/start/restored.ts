@@ -25,7 +25,7 @@ import { hasBegun } from '../../../engine/status/arrival.ts';
 import { homeOfCheckpoint, openedStatus, refuseNewer } from '../../../engine/migrate/door.ts';
 
 // A Release continues from the records of its name, although its UID is new or its status is gone
-// (docs/operation/backup-contents.md, "What Convoy remembers").
+// (docs/operation/backup.md, "What Convoy remembers").
 
 export function isRestored({ inventories }: Pick<Services, 'inventories'>, release: Release): boolean {
   const shards = inventories.labelled(labelsOf(storeKey(release)));

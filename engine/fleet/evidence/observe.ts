@@ -86,7 +86,7 @@ function observed(
   return isLate ? failed : record;
 }
 
-/** Why the update of a member has failed for good (docs/reference/fleet-gate.md, "When an update fails"). */
+/** Why the update of a member has failed for good (docs/reference/fleet.md, "What pauses a rollout"). */
 export function problemOf(
   { record, member }: LiveUpdate,
   { memory, upMs, isNew }: { memory: Memory; upMs: number; isNew: boolean },

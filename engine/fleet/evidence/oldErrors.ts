@@ -1,4 +1,4 @@
-// A rate still has the errors of the version before, some time after an update (docs/reference/fleet-gate.md, "Baselines").
+// A rate still has the errors of the version before, some time after an update (docs/reference/fleet.md, "Signals").
 import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
 import type { Member } from '../members/member.ts';
 import { failsLevel } from './judge.ts';

@@ -1,4 +1,4 @@
-// The members that are updated before their wave (docs/guides/fleet.md, "A fix for a broken Fleet").
+// The members that are updated before their wave (docs/reference/fleet.md, "A fix for a broken Fleet").
 import { isDue, type LiveUpdate, type Update } from '../members/updates.ts';
 import { judge } from './judge.ts';
 import { isLongUnwell } from './memory.ts';

@@ -1,4 +1,4 @@
-// Pods that a scale-up adds are no failure while they start (docs/reference/fleet-gate.md, "Autoscalers").
+// Pods that a scale-up adds are no failure while they start (docs/reference/fleet.md, "The gate").
 import { defined } from '../../objects/value.ts';
 import type { Member } from '../members/member.ts';
 import type { Update } from '../members/updates.ts';

@@ -7,7 +7,7 @@ import { fieldKey, podFieldOf } from '../../reports/podFields.ts';
 import { PRESSURES } from '../../reports/podReport.ts';
 import type { Member } from '../members/member.ts';
 
-/** A number of each member that the gate checks (docs/reference/fleet-gate.md, "Standard signals"). */
+/** A number of each member that the gate checks (docs/reference/fleet.md, "Reports of pods"). */
 export interface Signal extends Pick<FleetSignal, 'name' | 'min' | 'max' | 'tolerance'> {
   /** The value of a member; undefined if it has none. */
   of: (member: Member) => number | undefined;

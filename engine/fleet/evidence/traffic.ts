@@ -1,4 +1,4 @@
-// A version can drive the users away, so that nothing fails (docs/reference/fleet-gate.md, "Missing data").
+// A version can drive the users away, so that nothing fails (docs/reference/fleet.md, "Signals").
 import { count } from '../../../api/text.ts';
 import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
 import type { Member } from '../members/member.ts';

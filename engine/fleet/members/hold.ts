@@ -1,6 +1,6 @@
 const HOLDS = ['Requirement', 'Approval', 'Window', 'Pods'] as const;
 
-/** Why members are not updated although the gate would allow it. This time counts toward no deadline (docs/reference/fleet-pacing.md, "When and where a Fleet updates"). */
+/** Why members are not updated although the gate would allow it. This time counts toward no deadline (docs/reference/fleet.md, "Pacing"). */
 export interface Hold {
   for: (typeof HOLDS)[number];
   message: string;

@@ -1,4 +1,4 @@
-// In a set, an unreachable cluster fails no content (docs/reference/set-rollouts.md, "When a cluster is down").
+// In a set, an unreachable cluster fails no content (docs/reference/fleet.md, "One rollout at a time").
 import { areTooManyUnreachable } from '../evidence/budget.ts';
 import { candidatesOf } from '../evidence/canary.ts';
 import { isFinished } from '../evidence/gate.ts';

@@ -1,4 +1,4 @@
-// One tick of a Fleet's rollout that is running or paused (docs/reference/fleet-gate.md, "How a wave proceeds").
+// One tick of a Fleet's rollout that is running or paused (docs/reference/fleet.md, "The gate").
 // It changes only the records of the rollout. A later tick writes the members that these records schedule.
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { omit } from '../../objects/value.ts';

@@ -1,4 +1,4 @@
-// A wave begins only if the gate has held for the last soak (docs/reference/fleet-pacing.md, "The gate during a wait").
+// A wave begins only if the gate has held for the last soak (docs/reference/fleet.md, "Pacing").
 import { count } from '../../../api/text.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { type Failing, isFinished } from '../evidence/gate.ts';

@@ -1,4 +1,4 @@
-// A soak whose time is over waits for members that start (docs/reference/fleet-gate.md, "Autoscalers").
+// A soak whose time is over waits for members that start (docs/reference/fleet.md, "The gate").
 import { isFinished } from '../evidence/gate.ts';
 import { sinceMs } from '../members/clock.ts';
 import type { LiveUpdate, Update } from '../members/updates.ts';

@@ -7,7 +7,7 @@ import { defined } from '../../objects/value.ts';
 import { FORMAT } from '../../../api/format.ts';
 import { openedFleetCheckpoint } from '../../migrate/door.ts';
 
-// A Fleet has its decisions in an annotation too, since backups leave statuses out (docs/operation/backup-contents.md, "What Convoy remembers").
+// A Fleet has its decisions in an annotation too, since backups leave statuses out (docs/operation/backup.md, "What Convoy remembers").
 
 interface Checkpoint extends Pick<
   FleetStatus,

@@ -9,7 +9,7 @@ import { lastRecorded, updatesByKey } from './records.ts';
 import { currentRollout, type Situation, type Write } from './situation.ts';
 import { accountsOf, type PlannedWave } from '../members/waves.ts';
 
-// Running members that join or return after a rollout get one of their own (docs/guides/fleet-members.md, "Members that join or return").
+// Running members that join or return after a rollout get one of their own (docs/reference/fleet.md, "Members").
 
 /** Asks for it with a FleetAction, so that the audit shows it. */
 export function recordJoin(situation: Situation): Write[] | undefined {

@@ -5,7 +5,7 @@ import { isBeingRestored } from './checkpoint.ts';
 import { isProven } from '../evidence/canary.ts';
 
 /**
- * Which version a member has to have (docs/guides/fleet-members.md, "Versions of members").
+ * Which version a member has to have (docs/reference/fleet.md, "Versions of members").
  * @returns undefined if the Fleet leaves the version to the member
  */
 export function versionFor(

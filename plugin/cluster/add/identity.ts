@@ -1,4 +1,4 @@
-// `cluster add --identity`: the Cluster gets a ServiceAccount in place of a token (docs/reference/identity.md, "Clusters").
+// `cluster add --identity`: the Cluster gets a ServiceAccount in place of a token (docs/guides/identity.md, "Clusters").
 import type { Kubeconfig } from '../../../api/cluster.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import { CliProblem, usageProblem } from '../../../client/base/problem.ts';
@@ -53,7 +53,7 @@ export function loginOf(flags: Flags, { account, there, server, earlier }: Given
   if (user === undefined || user === '')
     throw usageProblem(
       `${flags.identity === undefined ? 'the identity of this Cluster' : '--identity'} requires --target-user`,
-      'name the user that the target knows this login as (docs/reference/identity.md)',
+      'name the user that the target knows this login as (docs/guides/identity.md)',
     );
   const authorities = provider === 'Google' ? [] : certificatesIn(there.config.caPem ?? '');
   const kubeconfig = {
@@ -115,7 +115,7 @@ export async function trustLines(
       {
         why: ['an API server does not start if its authentication config names its own issuer'],
         hints: [
-          'give one of them another --service-account-issuer first (docs/guides/identity-kubernetes.md)',
+          'give one of them another --service-account-issuer first (docs/guides/identity.md)',
           'or store a token: --identity none',
         ],
       },

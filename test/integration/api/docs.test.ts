@@ -6,10 +6,8 @@ import { parse, parseAllDocuments } from 'yaml';
 import { createNamespace, useCluster } from '../../controlplane/fixture.ts';
 import { PAGES, readPage, ROOT, yamlIn } from '../../support/pages.ts';
 
-/** Their blocks are the files in manifests/examples/migration, which other tests apply. */
-const GUIDES = /^docs\/guides\/from-/;
-/** Kustomize, GitHub or Helm reads it, not the API server. */
-const FOR_OTHERS = /^kind: Kustomization$|^on: pull_request$|^networkPolicy:$/m;
+/** GitHub reads it, not the API server. */
+const FOR_OTHERS = /^on: pull_request$/m;
 
 interface Example {
   kind: string;
@@ -37,24 +35,11 @@ const example = async (path: string): Promise<Example> =>
 
 /** The complete example that a fragment is a part of, with the fragment in it. */
 async function completed(fragment: object): Promise<Example> {
-  if (Array.isArray(fragment)) return await withMatchConditions(fragment);
   if ('spec' in fragment) return merged(await example('examples/hello.yaml'), fragment.spec as object);
   return merged(await example('examples/fleet.yaml'), fragment);
 }
 
 const merged = (whole: Example, part: object): Example => ({ ...whole, spec: { ...whole.spec, ...part } });
-
-async function withMatchConditions(conditions: readonly unknown[]): Promise<Example> {
-  const [text = ''] = (
-    await readFile(join(ROOT, 'manifests/install/webhook/configurations.yaml'), 'utf8')
-  ).split('---\n');
-  const whole = parse(text) as Example & { webhooks: { matchConditions?: unknown[] }[] };
-  const webhooks = whole.webhooks.map((hook) => ({
-    ...hook,
-    matchConditions: [...(hook.matchConditions ?? []), ...conditions],
-  }));
-  return { ...whole, metadata: { name: 'docs' }, webhooks };
-}
 
 async function objectsIn(block: string): Promise<Example[]> {
   const parts = parseAllDocuments(block).map((document) => {
@@ -80,7 +65,7 @@ async function problemsOf(block: string): Promise<string[]> {
   return problems;
 }
 
-const BLOCKS = PAGES.filter((page) => !GUIDES.test(page)).flatMap((page) =>
+const BLOCKS = PAGES.flatMap((page) =>
   yamlIn(readPage(page))
     .filter(({ text }) => !FOR_OTHERS.test(text))
     .map((block, index) => ({ ...block, name: `${index + 1} of ${page}` })),

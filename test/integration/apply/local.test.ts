@@ -259,6 +259,38 @@ describe('With --local', LONG_ONLY, () => {
     expect(await schema()).toContain('suspendReason');
   });
 
+  test('CRDs are not replaced while a Release has a field that they would drop', async () => {
+    const crd = ['crd', 'releases.core.convoy.kumodo.io'];
+    const fields = '/spec/versions/0/schema/openAPIV3Schema/properties';
+    const earlier = [
+      {
+        op: 'add',
+        path: `${fields}/spec/properties/content/properties/helm/properties/deleteHooks`,
+        value: { type: 'boolean' },
+      },
+      { op: 'remove', path: `${fields}/status/properties/format` },
+    ];
+    await cluster.kubectl('patch', ...crd, '--type=json', '-p', JSON.stringify(earlier));
+    const spec = { source: { inline: configMapYaml('old') }, content: { helm: { deleteHooks: true } } };
+    const old = {
+      apiVersion: 'core.convoy.kumodo.io/v1alpha1',
+      kind: 'Release',
+      metadata: { name: 'old' },
+      spec,
+    };
+    const path = releasesPath(namespace());
+    await expect.poll(() => cluster.api.must('POST', `${path}?dryRun=All`, old)).toMatchObject({ spec });
+    await cluster.api.must('POST', path, old);
+    const folder = await version(1);
+    expect(await ends(1, apply('-f', folder))).toMatch(
+      /old[^]*move content.helm.deleteHooks to\s+content.deleteHooks/,
+    );
+    expect(await objects()).toEqual({});
+
+    await cluster.api.must('PATCH', `${path}/old`, { spec: { content: { helm: null, deleteHooks: true } } });
+    expect(await ends(0, apply('-f', folder))).toContain('Updated 1 CRD');
+  });
+
   test('two commands take turns, and a Release of somebody else is not touched', async () => {
     const other = {
       apiVersion: 'core.convoy.kumodo.io/v1alpha1',

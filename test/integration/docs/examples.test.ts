@@ -1,6 +1,6 @@
 // Applies the Releases of the page of examples. Only their addresses are replaced, and small charts stand in for the named ones.
 import { expect, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import type { Release } from '../../../api/release.ts';
 import { pushArtifact } from '../../sources/artifact.ts';
 import { useRegistry } from '../../sources/registryServer.ts';
@@ -44,6 +44,16 @@ async function asChart(name: string, version: string, template: string) {
   ]);
   return url;
 }
+
+test('The Release of the README', async () => {
+  const repository = await Repository.create();
+  await repository.commit({ 'deploy/web.yaml': configMapYaml('web') });
+  const { spec } = parse(yamlIn(readPage('README.md'))[0]?.text ?? '') as Release;
+  const { git } = await serveRepository(releases, repository);
+  await releases.create({ ...spec, source: { git: { ...spec.source.git, ...git } } }, { name: 'shop' });
+  await releases.ready('Applied', 'shop');
+  expect(await releases.find('configmaps/web')).toBeDefined();
+});
 
 test('A private Git repository', async ({ task }) => {
   await apply(task.name, await inGit({ 'deploy/a.yaml': configMapYaml('web') }));

@@ -16,8 +16,6 @@ import {
 import { ROOT } from '../checks/tree.ts';
 
 const NAMESPACE = 'default';
-/** A link to an example, and the text that follows it. */
-const SHOWN_FILE = /\]\(\.\.\/\.\.\/(manifests\/examples\/[^)]+)\):\n\n```yaml\n([^]*?)```\n/g;
 
 const guideFor = (tool: Tool): Promise<string> => readFile(join(ROOT, `docs/guides/from-${tool}.md`), 'utf8');
 
@@ -61,14 +59,6 @@ describe.each(TOOLS)('The guide for users of %s', (tool) => {
     for (const { warnings, problems } of releases.map(planned))
       expect({ warnings, problems }).toEqual({ warnings: [], problems: [] });
   });
-});
-
-it('The guides show files as they are', async () => {
-  const guides = (await Promise.all(TOOLS.map(guideFor))).join('\n');
-  const shown = [...guides.matchAll(SHOWN_FILE)];
-  expect(shown.length).toBeGreaterThan(0);
-  expect(shown).toHaveLength(guides.split('```yaml').length - 1);
-  for (const [, path = '', text] of shown) expect(text).toBe(await readFile(join(ROOT, path), 'utf8'));
 });
 
 it('The guide for users of kapp says in which order the objects of its example are applied', async () => {

@@ -39,7 +39,7 @@ test('A picture is out of date if 2 % of it, its colors or its size have changed
 
 test.for([
   ['README.md', 'release'],
-  ['docs/reference/fleet-rollout.md', 'fleet'],
+  ['docs/guides/fleet.md', 'fleet'],
 ] as const)('The alternative text in %s is the sentence on the page', ([page, name]) => {
   const [, summary] = /"summary":"([^"]+)"/.exec(readFileSync(recordingOf(name), 'utf8')) ?? [];
   expect(readPage(page)).toContain(`alt="${summary}"`);

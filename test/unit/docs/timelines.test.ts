@@ -1,4 +1,4 @@
-// The timelines of the page on rollouts come from the simulation of a set. With RECORD=1, this writes them into the page.
+// The timelines of the page on sets come from the simulation of a set. With RECORD=1, this writes them into the page.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,19 +6,18 @@ import { readPage, ROOT } from '../../support/pages.ts';
 import { MINUTE } from '../engine/fleet/server.ts';
 import { images, running } from '../engine/sets/running.ts';
 
-const PAGE = 'docs/reference/set-rollouts.md';
+const PAGE = 'docs/reference/sets.md';
 const SOON = 20_000;
 const LATER = 5 * MINUTE;
 
 type Simulated = Awaited<ReturnType<typeof running>>;
 type Step = [label: string, act: (set: Simulated, first: string) => unknown];
 
-const wait = (label: string, ms = LATER): Step => [`*${label}*`, (set) => set.world.run(ms)];
+const wait = (label: string): Step => [`*${label}*`, (set) => set.world.run(LATER)];
 
-const TIMELINES: [heading: string, applications: string[], steps: Step[]][] = [
+const TIMELINES: [heading: string, steps: Step[]][] = [
   [
     'A failure in staging',
-    ['web'],
     [
       ['image 2 in all overlays; it crashes', (set) => set.push(images('bad'), SOON)],
       wait('the deadline of the wave passes'),
@@ -27,24 +26,7 @@ const TIMELINES: [heading: string, applications: string[], steps: Step[]][] = [
     ],
   ],
   [
-    'A promotion while staging is down',
-    ['web'],
-    [
-      ['image 3 in staging', (set) => set.push(images('3', ['staging']))],
-      ['*the pods of staging begin to crash*', (set) => set.restart('web.staging', { isSick: true })],
-      ['image 3 in production', (set) => set.push(images('3', ['eu', 'us']))],
-      [
-        '*staging recovers*',
-        (set) => {
-          set.restart('web.staging');
-          set.world.run(LATER);
-        },
-      ],
-    ],
-  ],
-  [
     'A revert',
-    ['web'],
     [
       ['image 2 in all overlays; it crashes', (set) => set.push(images('bad'))],
       ['revert of the overlay of staging', (set) => set.push(images(undefined, ['staging']))],
@@ -53,7 +35,6 @@ const TIMELINES: [heading: string, applications: string[], steps: Step[]][] = [
   ],
   [
     'Going back',
-    ['web'],
     [
       ['image 2; it is healthy, but does harm', (set) => set.push({ 'web/image': '2' })],
       [
@@ -65,37 +46,20 @@ const TIMELINES: [heading: string, applications: string[], steps: Step[]][] = [
       ['`fleet resume --application web --version REVISION`', (set) => set.resume('web')],
     ],
   ],
-  [
-    'An urgent change beside another application',
-    ['web', 'db'],
-    [
-      ['image 2 of db', (set) => set.push({ 'db/image': '2' }, SOON)],
-      ['image 2 of web, which is urgent', (set) => set.push({ 'web/image': '2' }, 10_000)],
-      ['`fleet expedite --application web`', (set) => set.act('Expedite', { application: 'web' }, SOON)],
-      wait('web passes its soak in staging', 80_000),
-      wait('db passes its soak again'),
-    ],
-  ],
 ];
 
-function cellsOf(set: Simulated, applications: string[]): string[] {
-  const each = (text: (name: string) => string) =>
-    applications.map((name) => (applications.length === 1 ? text(name) : `${name} ${text(name)}`)).join(', ');
-  const imagesOf = (name: string) => set.has(name).replaceAll('bad', '2').split(' ');
-  return [
-    each((name) => imagesOf(name)[0] ?? ''),
-    each((name) => [...new Set(imagesOf(name).slice(1))].join(' and ')),
-    each((name) => `\`${set.row(name)?.state ?? ''}\``),
-  ];
+function cellsOf(set: Simulated): string[] {
+  const [staging = '', ...production] = set.has('web').replaceAll('bad', '2').split(' ');
+  return [staging, [...new Set(production)].join(' and '), `\`${set.row('web')?.state ?? ''}\``];
 }
 
-test.each(TIMELINES)('The timeline "%s" is what a set does', async (heading, applications, steps) => {
+test.each(TIMELINES)('The timeline "%s" is what a set does', async (heading, steps) => {
   const set = await running();
   const first = set.world.set.status?.revision ?? '';
-  const rows = [['image 1', ...cellsOf(set, applications)]];
+  const rows = [['image 1', ...cellsOf(set)]];
   for (const [label, act] of steps) {
     expect(await act(set, first)).not.toBe('Refused');
-    rows.push([label, ...cellsOf(set, applications)]);
+    rows.push([label, ...cellsOf(set)]);
   }
   const lines = rows.map((cells) => `| ${cells.join(' | ')} |\n`);
   const table = `| commit or command | staging | production | \`set status\` |\n|---|---|---|---|\n${lines.join('')}`;

@@ -1,4 +1,4 @@
-// The real sops opens keys at imitations of AWS and Vault that fail in part (docs/reference/identity.md, "SOPS").
+// The real sops opens keys at imitations of AWS and Vault that fail in part (docs/guides/identity.md, "Logins without stored passwords").
 import { delimiter, dirname } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { Provider } from '../../../api/identity.ts';

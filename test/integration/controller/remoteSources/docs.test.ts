@@ -14,9 +14,9 @@ import { useReleases } from '../fixture.ts';
 const releases = useReleases(['--allow-loopback-sources']);
 const registry = useRegistry();
 
-/** The page of each heading that is not in the page of the kinds of sources. */
+/** The page of each heading that is not in the page of sources. */
 const PAGES: Readonly<Record<string, string>> = {
-  Kustomizations: 'content-kustomize',
+  Kustomizations: 'content',
   'Helm charts': 'content-helm',
 };
 
@@ -64,7 +64,7 @@ async function fromGit(spec: ReleaseSpec, files: Readonly<Record<string, string>
 test.each(Object.entries(SERVERS))(
   'The example below "%s" in the docs is applied',
   async (heading, serve) => {
-    await releases.create(await serve(await exampleIn(PAGES[heading] ?? 'source-kinds', heading)));
+    await releases.create(await serve(await exampleIn(PAGES[heading] ?? 'sources', heading)));
     await releases.ready('Applied');
     expect(await releases.listed()).not.toEqual([]);
   },

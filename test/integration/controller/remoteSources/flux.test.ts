@@ -31,7 +31,7 @@ async function store(server: FileServer, commit: string, configMap: string): Pro
 describe('A source of Flux, as in its documentation,', () => {
   test('is applied with each artifact that Flux stores', async () => {
     const server = await FileServer.start();
-    await releases.create(await exampleIn('source-kinds', 'Flux'));
+    await releases.create(await exampleIn('sources', 'Flux'));
     expect(readyMessage(await releases.ready('SourceFailed'))).toMatch(
       /GitRepository shop in .* does not exist/,
     );

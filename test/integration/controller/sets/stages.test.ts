@@ -1,4 +1,4 @@
-// docs/reference/set-rollouts.md, "The rules"
+// docs/reference/sets.md, "Rollouts"
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { run } from '../../../../plugin/run.ts';

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { HOOK } from '../../../../api/annotations.ts';
 import { API_VERSION } from '../../../../api/group.ts';
+import { serviceAccountUser } from '../../../../api/ownership.ts';
 import type { ReleaseSpec } from '../../../../api/release.ts';
 import { createNamespace, useCluster, useNamespace } from '../../../controlplane/fixture.ts';
 import { useOwnController } from '../../../support/useController.ts';
@@ -37,6 +38,11 @@ test('A Release is applied and deleted as its ServiceAccount, without the permis
   await releases.ready('Applied');
   await releases.deleteAndWait();
   expect(await releases.find('configmaps/web')).toBeUndefined();
+});
+
+test('Commands learn the default ServiceAccount of the controller from the Release', async () => {
+  await releases.create(inlined(configMapYaml('web')));
+  expect(serviceAccountUser(await releases.ready('Applied'))).toBe(userOf());
 });
 
 test('A render is recorded as applied even if an object that it no longer has may not be read', async () => {

@@ -1,4 +1,4 @@
-// What resume, expedite and set-version do in a set, and what they answer (docs/reference/set-rollouts.md, "Commands").
+// What resume, expedite and set-version do in a set, and what they answer (docs/reference/fleet.md, "The Fleet of a set").
 import { describe, expect, test } from 'vitest';
 import type { FleetActionSpec } from '../../../../api/fleet/action.ts';
 import { setNews } from '../../../../engine/notifications/messages.ts';

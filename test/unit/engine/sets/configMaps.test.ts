@@ -1,4 +1,4 @@
-// An edit of a ConfigMap with variables or values goes through the waves (docs/reference/set-rollouts.md, "What goes through the waves").
+// An edit of a ConfigMap with variables or values goes through the waves (docs/reference/sets.md, "What goes through the waves").
 import { describe, expect, test } from 'vitest';
 import { SET_LABEL, SYNC } from '../../../../api/annotations.ts';
 import { API_VERSION } from '../../../../api/group.ts';

@@ -1,4 +1,4 @@
-// Examples for what ends a hold, and for who shares a rollout (docs/reference/set-rollouts.md, "Rollouts of a set"). week.ts mixes them.
+// Examples for what ends a hold, and for who shares a rollout (docs/reference/sets.md, "Rollouts"). week.ts mixes them.
 import { describe, expect, test } from 'vitest';
 import { omit } from '../../../../engine/objects/value.ts';
 import { HOUR, MINUTE, START } from '../fleet/server.ts';

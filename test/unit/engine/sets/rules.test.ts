@@ -1,4 +1,4 @@
-// One example for each rule of docs/reference/set-rollouts.md, "Rollouts of a set". truth.test.ts mixes them.
+// One example for each rule of docs/reference/sets.md, "Rollouts". truth.test.ts mixes them.
 import { describe, expect, test } from 'vitest';
 import { HOUR, START } from '../fleet/server.ts';
 import { AddOns, FLEET, WITH_APPROVAL } from './addOns.ts';

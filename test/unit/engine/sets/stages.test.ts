@@ -1,4 +1,4 @@
-// Examples for how production follows staging (docs/reference/set-rollouts.md, "The rules"). week.ts mixes them.
+// Examples for how production follows staging (docs/reference/sets.md, "Rollouts"). week.ts mixes them.
 import { describe, expect, test } from 'vitest';
 import { HOUR, MINUTE } from '../fleet/server.ts';
 import { FLEET, WITH_APPROVAL } from './addOns.ts';

@@ -22,7 +22,7 @@ const ACCEPTED: Readonly<Record<string, readonly HealthState[]>> = {
   Missing: ['Degraded', 'Progressing'],
 };
 
-/** Where Convoy differs on purpose (docs/reference/health.md, "Unlike Argo CD"). */
+/** Where Convoy differs from Argo CD on purpose. */
 const DIFFERENT = [
   'apps.kruise.io/AdvancedCronJob/01.yaml',
   'apps.kruise.io/AdvancedCronJob/02.yaml',

@@ -1,5 +1,5 @@
 // helm-loop runs the command line of helm once for each request, so that helm starts only once
-// (docs/reference/content-helm.md, "Small charts"). Requests and replies are lines of JSON; see
+// (docs/operation/controller.md, "Size"). Requests and replies are lines of JSON; see
 // runtime/sandbox/resident.ts.
 package main
 
