@@ -1,5 +1,6 @@
 import { isOwnedByAnother } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
+import { redactionForPod } from '../../apply/live/podSecrets.ts';
 import { leftNamespaceText } from '../../engine/status/warnings.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isForbidden, isNotFound, KubeError, unless, unlessGone } from '../../kube/transport/errors.ts';
@@ -121,11 +122,16 @@ function withoutPods(report: WhyReport, error: CliProblem | KubeError): WhyRepor
 async function lookInto(session: Session, object: WhyObject, { logs, hide }: Look): Promise<WhyObject> {
   const pods = await readPods(session, object.key);
   if (pods === undefined) return object;
-  const found = {
-    ...object,
-    pods: 'unreadable' in pods ? pods : pods.map((group) => ({ ...group, message: hide(group.message) })),
-  };
-  const log = logs ? await readLog(session, found, hide) : undefined;
+  if ('unreadable' in pods) return { ...object, pods };
+  const worst = failing(pods);
+  // A container that has run may quote any Secret that its pod reads.
+  const ofPod =
+    worst !== undefined && hasRun(worst)
+      ? await redactionForPod(session.client, { namespace: object.key.namespace, name: worst.pod })
+      : undefined;
+  const hideAll: Hide = (text) => ofPod?.applyToLog(hide(text)) ?? hide(text);
+  const found = { ...object, pods: pods.map((group) => ({ ...group, message: hideAll(group.message) })) };
+  const log = logs ? await readLog(session, found, hideAll) : undefined;
   return log === undefined ? found : { ...found, logs: log };
 }
 

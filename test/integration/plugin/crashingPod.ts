@@ -48,13 +48,18 @@ export async function createNodeWithLogs(api: ApiAccess, port: number): Promise<
 /** Creates a node with the simulated kubelet, a crashing pod on it, and a Release that has applied the pod. */
 export async function createCrashingPod(
   api: ApiAccess,
-  { namespace, port, content = {} }: { namespace: string; port: number; content?: Content },
+  {
+    namespace,
+    port,
+    content = {},
+    envFrom = [],
+  }: { namespace: string; port: number; content?: Content; envFrom?: object[] },
 ): Promise<void> {
   await createNodeWithLogs(api, port);
   const pods = `/api/v1/namespaces/${namespace}/pods`;
   await api.must('POST', pods, {
     metadata: { name: 'web', annotations: { 'convoy.kumodo.io/test-fail': 'crash' } },
-    spec: { nodeName: NODE, containers: [{ name: 'main', image: 'x' }] },
+    spec: { nodeName: NODE, containers: [{ name: 'main', image: 'x', envFrom }] },
   });
   await api.waitForNamed(pods, 'web', ({ status }) => JSON.stringify(status).includes('CrashLoopBackOff'));
   await createHandmade(api, {

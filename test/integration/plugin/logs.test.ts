@@ -32,3 +32,24 @@ test('release why --logs shows the last log lines of the failed run, without con
     tailLines: '10',
   });
 });
+
+test('The log has no value of a Secret that the pod reads, whoever has made that', async () => {
+  const { port } = await startLogServer(cluster, 'cannot log in with Xq7-handmade-91\n');
+  await cluster.kubectl(
+    '-n',
+    namespace(),
+    'create',
+    'secret',
+    'generic',
+    'db',
+    '--from-literal=password=Xq7-handmade-91',
+  );
+  await createCrashingPod(cluster.api, {
+    namespace: namespace(),
+    port,
+    envFrom: [{ secretRef: { name: 'db' } }],
+  });
+  const { stdout } = await convoy(['release', 'why', 'shop', '-n', namespace(), '--logs']);
+  expect(stdout).toContain('cannot log in with');
+  expect(stdout).not.toContain('Xq7');
+});
