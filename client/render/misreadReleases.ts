@@ -1,4 +1,4 @@
-// Finds the Releases whose input an earlier release of Convoy has misread.
+// Finds the Releases for which an earlier version of Convoy has applied a kustomization as raw files, or a delete hook as an ordinary object.
 import pMap from 'p-map';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
@@ -28,7 +28,7 @@ import { isEarlier } from '../../engine/migrate/door.ts';
 
 const AT_ONCE = 8;
 
-/** Each line names the edit that the Release needs. A Release that this release of Convoy has rendered says so itself. */
+/** Each line names the edit that the Release needs. A Release that this version of Convoy has rendered says so itself. */
 export async function misreadReleases(session: Session, releases: readonly Release[]): Promise<TurningRed[]> {
   return await withDownloads(session, async (downloads) => {
     const trees = new Map<string, Promise<SourceTree>>();

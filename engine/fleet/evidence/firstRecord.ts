@@ -1,5 +1,6 @@
 // The record with which a member begins its update. It has the member's baseline: its health before the update, which the gate compares
 // it with. If the member still runs a version that never completed, `kept` is its baseline from before that version.
+// `completed` are the versions that have passed all waves, and `completedBefore` says that the version of this rollout is among them.
 import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { omit } from '../../objects/value.ts';
 import { type Member, runs } from '../members/member.ts';
@@ -9,6 +10,37 @@ import { fixedBreach, isMeasured, levelsOf } from './judge.ts';
 import { isLongUnwell } from './memory.ts';
 import { withOldErrors } from './oldErrors.ts';
 import type { Schedule } from './places.ts';
+
+/**
+ * The record with which a member begins its update, with the baseline that the gate will compare it with.
+ * @returns undefined if the member has to wait until its health is known
+ */
+export function recordToBegin(
+  update: LiveUpdate,
+  schedule: Schedule,
+  mayBeUnmeasured: boolean,
+): FleetWaveMember | undefined {
+  const { member } = update;
+  const { rollout, gating, memory, upMs, completed, control } = schedule;
+  const { signals } = gating;
+  const { version, completedBefore } = rollout.spec;
+  const kept = completedBefore ? undefined : keptBy(update, schedule);
+  const hasIt = member.version === version || (member.running === version && !completedBefore);
+  if (hasIt || kept !== undefined) {
+    const record = withEarlierBaseline({ ...scheduled(update, schedule), ...kept }, member, schedule);
+    return hasIt ? record : withOldErrors(record, member, signals);
+  }
+  const fresh = omit(scheduled(update, schedule), 'exempt', 'baseline', 'idle', 'busy');
+  if (!member.isReachable) return fresh;
+  if (!isMeasured(member, gating))
+    return mayBeUnmeasured || needsVersion(update) ? { ...fresh, exempt: 'Unmeasured' } : undefined;
+  const measured = { ...fresh, ...baselineOf(member, gating, memory), ...(control && { control }) };
+  // Rollouts of other applications may have come between, so only its set knows what has broken it.
+  if (fixedBreach(member, signals) === undefined || member.inSet?.isUnproven === true) return measured;
+  const mustWait =
+    completed.includes(member.version ?? '') && !needsVersion(update) && !isLongUnwell(memory, member, upMs);
+  return mustWait ? undefined : { ...measured, exempt: 'Unhealthy' };
+}
 
 /** A member without a version, or with one that did not complete, cannot wait until it is well or measured. */
 export function needsVersion({ record }: Update): boolean {
@@ -78,7 +110,7 @@ function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWav
   const { spec } = schedule.rollout;
   const { passed: _, reference: __, failedBefore, mustRecover, ...known } = record;
   const isOther = member.version !== spec.version;
-  // Only such a failure is excused. Any other has to go with this version.
+  // A failure is excused only if the member had it with a completed version. Otherwise the member must recover with this version.
   const failedUnderCompletedVersion =
     (isOther && completed.includes(member.version ?? '')) ||
     (record.state === 'Waiting'
@@ -96,37 +128,6 @@ function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWav
       ...(!failedUnderCompletedVersion && { mustRecover: true }),
     }),
   };
-}
-
-/**
- * The record with which a member begins its update, with the baseline that the gate will compare it with.
- * @returns undefined if the member has to wait until its health is known
- */
-export function recordToBegin(
-  update: LiveUpdate,
-  schedule: Schedule,
-  mayBeUnmeasured: boolean,
-): FleetWaveMember | undefined {
-  const { member } = update;
-  const { rollout, gating, memory, upMs, completed, control } = schedule;
-  const { signals } = gating;
-  const { version, completedBefore } = rollout.spec;
-  const kept = completedBefore ? undefined : keptBy(update, schedule);
-  const hasIt = member.version === version || (member.running === version && !completedBefore);
-  if (hasIt || kept !== undefined) {
-    const record = withEarlierBaseline({ ...scheduled(update, schedule), ...kept }, member, schedule);
-    return hasIt ? record : withOldErrors(record, member, signals);
-  }
-  const fresh = omit(scheduled(update, schedule), 'exempt', 'baseline', 'idle', 'busy');
-  if (!member.isReachable) return fresh;
-  if (!isMeasured(member, gating))
-    return mayBeUnmeasured || needsVersion(update) ? { ...fresh, exempt: 'Unmeasured' } : undefined;
-  const measured = { ...fresh, ...baselineOf(member, gating, memory), ...(control && { control }) };
-  // Rollouts of other applications may have come between, so only its set knows what has broken it.
-  if (fixedBreach(member, signals) === undefined || member.inSet?.isUnproven === true) return measured;
-  const mustWait =
-    completed.includes(member.version ?? '') && !needsVersion(update) && !isLongUnwell(memory, member, upMs);
-  return mustWait ? undefined : { ...measured, exempt: 'Unhealthy' };
 }
 
 /**

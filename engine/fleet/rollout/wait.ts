@@ -90,19 +90,19 @@ function deadlineOf(
   return isHold(before) || (before === 'Update' && trouble === undefined) ? now : deadlineFrom;
 }
 
+/** The first of these: failing members, members that are tried again, a proof that is lost, and a lack of traffic. */
 export function troubleOf(look: Look): Trouble | undefined {
   const { gate, live, rollout, status } = look;
-  const [silent = [], failing = []] = [true, false].map((isSo) =>
-    gate.failing.filter((one) => isSilent(one) === isSo),
-  );
+  const withoutTraffic = gate.failing.filter(lacksTraffic);
+  const failing = gate.failing.filter((one) => !lacksTraffic(one));
   // A member that has just been updated may not have reported yet.
   const counted = failing.filter(
     ({ update, verdict }) => verdict.is === 'failing' || isFinished(update, rollout),
   );
   const first = counted.find(({ update }) => isFinished(update, rollout)) ?? counted[0];
-  const isAlone = gate.verdicts.passing === 0;
+  const nonePasses = gate.verdicts.passing === 0;
   const open = gate.updates.filter(isLive).filter((update) => isOpen(update, look));
-  if (first !== undefined && (counted.length > gate.maxFailing || isAlone)) {
+  if (first !== undefined && (counted.length > gate.maxFailing || nonePasses)) {
     const what = open.length > 0 ? 'Update' : 'Gate';
     return {
       for: what,
@@ -114,14 +114,14 @@ export function troubleOf(look: Look): Trouble | undefined {
   if (open[0] !== undefined) return { for: 'Update', message: mustPass(open.length, open[0], look) };
   const unproven = lostProof(look);
   if (unproven !== undefined) return { for: 'Gate', message: unproven, isFailure: true };
-  if (silent[0] !== undefined && (!gate.isPassed || isAlone))
-    return { for: 'Gate', message: mustPass(silent.length, silent[0].update, look) };
+  if (withoutTraffic[0] !== undefined && (!gate.isPassed || nonePasses))
+    return { for: 'Gate', message: mustPass(withoutTraffic.length, withoutTraffic[0].update, look) };
   const wave = soakingWave(look);
   const lost = status.idleWave === wave ? undefined : lostTraffic(live, wave);
   return lost === undefined ? undefined : { for: 'Gate', message: lost };
 }
 
-function isSilent({ verdict }: Failing): boolean {
+function lacksTraffic({ verdict }: Failing): boolean {
   return verdict.is === 'unmeasured' && verdict.lacks === 'traffic';
 }
 
