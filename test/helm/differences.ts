@@ -28,7 +28,11 @@ export const DIFFERENCES: readonly Difference[] = [
     ],
   },
   {
-    row: ['`keep` is only on the live object, or not in lower case', 'may delete the object', 'keeps it'],
+    row: [
+      '`helm.sh/resource-policy: keep` is only on the live object, or is not in lower case',
+      'may delete the object',
+      'keeps it',
+    ],
     explains: ({ fact, convoy, past, sequence }) =>
       fact === 'ConfigMap data isNew' &&
       convoy === false &&
@@ -63,7 +67,7 @@ export const DIFFERENCES: readonly Difference[] = [
     },
   },
   {
-    row: ['a rollback or a pin', 'counts it in `.Release.Revision`', 'counts only installs and upgrades'],
+    row: ['you roll back or pin', 'counts that in `.Release.Revision`', 'counts only installs and upgrades'],
     explains: (one) => {
       const behind = Number(one.helm) - Number(one.convoy);
       return one.fact === 'ConfigMap situation revision' && behind > 0 && behind <= timesBack(one, 0);
@@ -95,7 +99,7 @@ export const DIFFERENCES: readonly Difference[] = [
     ],
   },
   {
-    row: ['a takeover with another chart or other values', 'makes new random values', 'keeps them'],
+    row: ['you take over with another chart or other values', 'makes new random values', 'keeps them'],
     explains: ({ fact, helm, convoy, past }) => {
       const at = past.findIndex(({ step }) => step.is === 'takeover');
       return fact.endsWith(' random') && helm === past[at]?.input && convoy === past[at - 1]?.facts[fact];
@@ -103,7 +107,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     row: [
-      'an install on a rebuilt target, or beside kept objects and hooks',
+      'you install again into a rebuilt namespace, or beside objects that were kept',
       'makes new random values',
       'keeps them',
     ],
@@ -116,20 +120,26 @@ export const DIFFERENCES: readonly Difference[] = [
           [facts, past[at - 1]?.facts].every((one) => one?.[fact] === convoy),
       ),
   },
-  { row: ['a takeover switches an object off', 'deletes it', 'leaves it, with a warning'] },
   {
     row: [
-      'a revert to the last applied or healthy input',
-      'makes new random values',
-      'gives those of that input again',
+      'you take over with values that no longer render an object',
+      'deletes it',
+      'leaves it, with a warning',
     ],
   },
-  { row: ['a revert of an input that was refused', 'upgrades', 'does nothing'] },
+  {
+    row: [
+      'you revert to the last applied or healthy chart and values',
+      'makes new random values',
+      'restores the random values of that version',
+    ],
+  },
+  { row: ['you revert a change that the API server had rejected', 'upgrades', 'does nothing'] },
   { row: ['a hook before the upgrade fails', 'can roll back', 'has applied nothing, and waits'] },
   { row: ['the first install was not applied completely', 'upgrades next', 'installs again'] },
   { row: ['`post-install` hooks have not succeeded', 'never runs them', 'runs them with the next upgrade'] },
   { row: ['a Job or Pod of a hook still exists', 'may fail', 'replaces it after its end'] },
-  { row: ['a hook has `keep`', 'recreates it', 'updates it'] },
+  { row: ['a hook has `helm.sh/resource-policy: keep`', 'recreates it', 'updates it'] },
   {
     row: [
       'you edit a value that the chart neither generates nor looks up',
