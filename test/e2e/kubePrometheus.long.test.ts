@@ -37,7 +37,10 @@ describe.each(KILLS)(
       const { api } = cluster;
       namespace = await createNamespace(api, 'monitoring-source');
       await createArchive(api, { namespace, name: 'source', folder: manifestsFolder(NAME) });
-      const spec = { source: { configMap: { name: 'source' } }, content: { path: './manifests' } };
+      // A simulated pod cannot answer for an APIService.
+      const annotations = { 'convoy.kumodo.io/health': 'ignore' };
+      const mutations = [{ type: 'annotations' as const, target: { kind: 'APIService' }, annotations }];
+      const spec = { source: { configMap: { name: 'source' } }, content: { path: './manifests' }, mutations };
       const audit = await cluster.audit.tail();
       await createRelease(api, { namespace, name: NAME, spec });
       if (killedAfter > 0) {

@@ -35,6 +35,12 @@ describe('Online Boutique as one Release', NEEDS_DATA, () => {
     );
     await cluster.kubectl('apply', '-f', file);
     await rm(temporary, { recursive: true });
+    // No cloud gives the load balancer its address here.
+    const path = `/api/v1/namespaces/${namespace()}/services`;
+    await cluster.api.waitForNamed(path, 'frontend-external', () => true);
+    await cluster.api.must('PATCH', `${path}/frontend-external/status`, {
+      status: { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } },
+    });
     await waitForReady(cluster.api, metadata, 'Applied');
 
     const deployments = (await cluster.kubectl('get', 'deployments', '-n', namespace(), '-o', 'name'))

@@ -285,7 +285,7 @@ describe('With --local', LONG_ONLY, () => {
     expect(await ends(1, apply('-f', folder))).toMatch(
       /old[^]*move content.helm.deleteHooks to\s+content.deleteHooks/,
     );
-    expect(await objects()).toEqual({});
+    expect(Object.keys(await objects())).toEqual(['Release/old']);
 
     await cluster.api.must('PATCH', `${path}/old`, { spec: { content: { helm: null, deleteHooks: true } } });
     expect(await ends(0, apply('-f', folder))).toContain('Updated 1 CRD');

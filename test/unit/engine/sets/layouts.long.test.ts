@@ -87,9 +87,9 @@ test.each(
       ] as const,
   ),
 )(
-  'In %s, a failed canary that gets %j keeps its commit from the others, and the fix arrives',
+  'In %s, a failed canary that gets %j keeps its commit from the others, and the fix arrives with a resume',
   async (path, spec) => {
-    const { push, edit, commits } = worldOf(path);
+    const { world, push, edit, commits } = worldOf(path);
     await push('good');
     await push('bad');
     edit('shop.staging', spec);
@@ -97,6 +97,12 @@ test.each(
     expect(commits()).toEqual(['bad', 'good', 'good']);
     edit('shop.staging', { pin: undefined, suspend: undefined });
     await push('fix');
+    if (RECOGNIZED.includes(path)) {
+      expect(commits()).toEqual(['fix', 'good', 'good']);
+      const { applications = [], generated = '' } = world.set.status ?? {};
+      world.server?.act('Resume', { application: applications[0]?.name ?? '', version: generated });
+      world.run(HOUR);
+    }
     expect(commits()).toEqual(['fix', 'fix', 'fix']);
   },
 );
