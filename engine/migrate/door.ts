@@ -10,13 +10,12 @@ import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { omit } from '../objects/value.ts';
 import { FROM_1 } from './format1.ts';
 import { FROM_2 } from './format2.ts';
-import { FROM_3 } from './format3.ts';
 import { FROM_6 } from './format6.ts';
 import { FROM_7, heldAsAWhole, type StoredChange, withOneName, pauseIn } from './format7.ts';
 import type { Step } from './step.ts';
 
-/** Formats 5 and 6 have only added fields. */
-const STEPS: readonly Step[] = [FROM_1, FROM_2, FROM_3, FROM_6, FROM_7];
+/** Formats 4 to 6 have only added fields. */
+const STEPS: readonly Step[] = [FROM_1, FROM_2, FROM_6, FROM_7];
 
 interface Numbered {
   format?: number | undefined;

@@ -3516,10 +3516,7 @@ spec:
                       description: A wave has failed, and a rollback follows unless it is healthy by its deadline.
                     hasDefaultRules:
                       type: boolean
-                      description: Only formats 4 to 7 have written it.
-                    lacksRuleSets:
-                      type: boolean
-                      description: If true, it has begun before rule sets applied without a selector.
+                      description: If true, the shipped health rules judge this rollout even without a selector.
                   description: The rollout of the current render; only with spec.failurePolicy.
                 running:
                   type: object
