@@ -1,6 +1,8 @@
-import { describe } from '../../../api/object.ts';
+import { describe, keyString } from '../../../api/object.ts';
 import { firstLines } from '../../../api/text.ts';
 import { OwnershipConflict } from '../../../apply/cluster/errors.ts';
+import { readLive } from '../../../apply/live/ownership.ts';
+import { isForbidden, unless } from '../../../kube/transport/errors.ts';
 import { withoutObjects } from '../../../engine/rollout/renders.ts';
 import { waitForHeir } from '../../../engine/prune/verdict.ts';
 import { markLeaving } from '../../deletion/asking/verdicts.ts';
@@ -26,17 +28,24 @@ export async function handOver(
   const waiting = services.heirs.waitingFor(release, { onlyStopped: true });
   const heirs = new Map(waiting.flatMap((heir) => Array.from(heir.awaits, (uid) => [uid, heir] as const)));
   const redundant = heirs.size === 0 ? [] : redundantEntries(inventory, plan);
-  const moving = redundant.filter(({ uid = '', handedOver }) => heirs.has(uid) && handedOver !== true);
+  const heirOf = new Map<string, (typeof waiting)[number] | undefined>();
+  for (const entry of redundant.filter(({ handedOver }) => handedOver !== true)) {
+    // An entry has no UID if a newer version has interrupted its first apply.
+    const uid =
+      entry.uid ?? (await readLive(services.target, entry).catch(unless(isForbidden)))?.metadata.uid;
+    heirOf.set(keyString(entry), heirs.get(uid ?? ''));
+  }
+  const moving = redundant.filter((entry) => heirOf.get(keyString(entry)) !== undefined);
   if (moving.length === 0) return {};
   for (const entry of markLeaving(run, inventory, moving, current)) {
-    const heir = heirs.get(entry.uid ?? '');
+    const heir = heirOf.get(keyString(entry));
     inventory.waits(entry, heir && waitForHeir(heir));
   }
   const written = await writeInventory(run, current);
   const message = firstLines(
     moving,
     10,
-    (entry) => `${describe(entry)} is handed over to ${heirs.get(entry.uid ?? '')?.name ?? ''}`,
+    (entry) => `${describe(entry)} is handed over to ${heirOf.get(keyString(entry))?.name ?? ''}`,
   ).join('; ');
   report(services, release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
   services.heirs.wakeFor(release);

@@ -282,7 +282,25 @@ const DRAWN = await sampleUnbiased(fc.array(commit, { minLength: 5, maxLength: 5
   numRuns: repeats({ short: 1, long: 6 }),
 });
 
-test.each(DRAWN.map((commits) => [commits]))('The claim outlasts %j', async (commits) => {
+/** The next version interrupts the parent just as it has taken the objects. */
+const RARE: typeof DRAWN = [
+  [
+    ['the parent', 100],
+    ['a child', 100],
+    ['a child', 'settle'],
+    ['the parent', 100],
+    ['another child', 'settle'],
+  ],
+  [
+    ['another child', 20],
+    ['a grandchild', 'settle'],
+    ['the parent', 100],
+    ['the parent', 250],
+    ['a child', 20],
+  ],
+];
+
+test.each([...RARE, ...DRAWN].map((commits) => [commits]))('The claim outlasts %j', async (commits) => {
   const [before] = await install([child('a')], 'a');
 
   for (const [name, then] of [...commits, ['a child', 'settle'] as const]) {
