@@ -16,7 +16,7 @@ const CLAIM = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage
 const OBJECTS = [
   ...['one', 'two', 'three'].map((name) => ({
     kind: 'PersistentVolumeClaim',
-    metadata: { name },
+    metadata: { name, annotations: { 'convoy.kumodo.io/health': 'ignore' } },
     spec: CLAIM,
   })),
   { kind: 'ConfigMap', metadata: { name: 'settings' } },

@@ -46,7 +46,7 @@ function claim(): Held {
     source: `
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: old, finalizers: [${HOLD}]}
+metadata: {name: old, finalizers: [${HOLD}], annotations: {convoy.kumodo.io/health: ignore, convoy.kumodo.io/prune: enabled}}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `,
     name: `PersistentVolumeClaim old in ${releases.namespace}`,
