@@ -1,4 +1,4 @@
-// A cloud's login goes only to that cloud's hosts, or whoever writes an address could collect it (docs/guides/identity.md, "Logins without stored passwords").
+// A cloud's login goes only to that cloud's hosts, or anyone who writes an address could collect it (docs/guides/identity.md, "Logins without stored passwords").
 import { X509Certificate } from 'node:crypto';
 import type { Kubeconfig } from '../../api/cluster.ts';
 import type { Provider } from '../../api/identity.ts';

@@ -40,7 +40,7 @@ export function isGenerated(release: Release): boolean {
   return labelledOwner(release) !== '' || release.metadata.labels?.[SET_LABEL] !== undefined;
 }
 
-/** Whether the Release also takes records that still name a deleted owner. One that a user has written anew must not prune by them. */
+/** Whether the Release also takes records that still name a deleted owner. One that a user has written again must not prune by them. */
 export function mayInherit(release: Release): boolean {
   return release.status === undefined && (isCopy(release) || isGenerated(release));
 }
