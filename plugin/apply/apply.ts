@@ -8,6 +8,7 @@ import type { Command, Invocation } from '../cli/command.ts';
 import { LeaseLost } from '../local/lock.ts';
 import type { Release } from '../../api/release.ts';
 import { Driver } from './drive.ts';
+import { isUndecided } from './failure.ts';
 import { type Named, readNamed } from './files.ts';
 import { asInHelm } from './helmFlags.ts';
 import { commitOf } from './mark.ts';
@@ -96,12 +97,18 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
     },
   );
   if (interrupted !== 0) return interrupted;
+  if (ended.every(hasPassed)) call.replaced.length = 0;
 
   // 4. Say how it has ended.
   const { local, wait, retry } = call.flags;
   const code = reportRollouts(call, ended, { isLocal: local, next: stepIfHeld, retries: wait || retry });
   if (code === 0) call.io.stdout.write(await notes());
   return code;
+}
+
+/** A Release that waits for a decision about a removed object is not ready, but its version has not failed. */
+function hasPassed({ state }: RolloutView): boolean {
+  return state.phase === 'done' || (state.phase === 'failed' && isUndecided(state.why));
 }
 
 function refuseConflictingFlags({ flags, name }: Invocation): void {

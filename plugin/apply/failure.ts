@@ -59,16 +59,19 @@ export function failureOf({ release, causes }: RolloutView, verdict: string, adv
   const tried = (release.spec.pin && pin) ?? (isRolledBack(release) ? rollout : lastAttempted);
   const subject = isJudged ? versionName(release, tried?.renderRef) : 'the rollout';
   const isGone = /^(?:Superseded|the Release was deleted)/.test(verdict);
-  const isUndecided = verdict.startsWith('PruneUndecided');
   return {
-    what: isUndecided
+    what: isUndecided(verdict)
       ? `${subject} of ${name} in ${namespace} runs, but the Release is not ready`
       : `${subject} of ${name} in ${namespace} has failed`,
     why: causeLines(release, verdict, causes),
     log: logLines(causes),
-    now: isGone || isUndecided ? [] : [runningText(release, isJudged)],
+    now: isGone || isUndecided(verdict) ? [] : [runningText(release, isJudged)],
     next: advice.next(release) ?? (verdict.includes(ON_DELETE) ? NOT_REPLACED : nextStep(release, advice)),
   };
+}
+
+export function isUndecided(verdict: string): boolean {
+  return verdict.startsWith('PruneUndecided');
 }
 
 function causeLines(release: Release, verdict: string, causes: readonly Cause[]): string[] {

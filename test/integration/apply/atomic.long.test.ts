@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { Repository } from '../../sources/repository.ts';
 import { serveRepository } from '../../sources/servedRepository.ts';
+import { defineKind } from '../../support/customKinds.ts';
 import { deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
 import { useReleases } from '../controller/fixture.ts';
 import { type HookFate, hookStates, hookYaml } from '../controller/hookObjects.ts';
@@ -57,6 +58,22 @@ test('A rejected version is held back, also if it is the first, and the same com
   await releases.ready('Pinned');
   expect([passed, undefined]).toContain(await jobOf(1));
   await apply(0, ...(await version(2)));
+});
+
+test('A healthy version stays if only a removed resource waits for a decision', async () => {
+  const group = `${releases.namespace}.example.com`;
+  await defineKind(releases.cluster, { group, kind: 'Widget' });
+  const metadata = { name: 'a', finalizers: ['example.com/operator'] };
+  const widget = sourceOf({ apiVersion: `${group}/v1`, kind: 'Widget', metadata });
+  await apply(0, '-f', await folderWith({ ...files(1), 'widget.yaml': widget }));
+
+  const said = await apply(1, ...(await version(2)), '--atomic');
+
+  expect(said).toContain('Widget a');
+  expect(said).not.toContain('goes back to version 1. It is pinned');
+  expect((await releases.ready('PruneUndecided')).spec.pin).toBeUndefined();
+  const path = `/apis/${group}/v1/namespaces/${releases.namespace}/widgets/a`;
+  await releases.cluster.api.must('PATCH', path, { metadata: { finalizers: null } });
 });
 
 test('A cancelled job goes back without the migration of the earlier version', async () => {
