@@ -117,3 +117,26 @@ test('With a single wave, the previous ConfigMap is kept until no old pod needs 
   const deployment = await deploymentAtDeletionOf('settings-aaa');
   expect(deployment?.['status']).toMatchObject({ updatedReplicas: 1, readyReplicas: 1, replicas: 1 });
 });
+
+test('A removed Secret waits only for the unhealthy workloads that may read it', async () => {
+  const secret = (name: string) => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name } });
+  const reading = (name: string, secrets: string[], fate: Fate = {}) => {
+    const deployment = deploymentIn({ wave: 0 }, name, fate) as { spec: { template: { spec: object } } };
+    const envFrom = secrets.map((one) => ({ secretRef: { name: one } }));
+    deployment.spec.template.spec = { containers: [{ name: 'main', image: 'main:1', envFrom }] };
+    return deployment;
+  };
+  const all = ['cloud', 'old', 'shared', 'unnamed'].map(secret);
+  const first = [reading('web', ['old', 'shared']), reading('backup', ['cloud', 'old', 'shared'])];
+  await releases.create({ source: { inline: sourceOf(...all, ...first) }, syncPolicy: PRUNE });
+  await releases.ready('Applied');
+  // From here on, only the pod of the first version says that web reads `old`.
+  await releases.inline(sourceOf(...all, reading('web', ['shared'], { fail: 'unready' }), ...first.slice(1)));
+  await releases.applied();
+
+  await releases.inline(sourceOf(reading('web', [], { fail: 'unready' }), reading('backup', [])));
+
+  await releases.untilGone('secrets', 'cloud');
+  await releases.applied();
+  expect(await listed()).toEqual(['backup', 'old', 'shared', 'unnamed', 'web']);
+});
