@@ -96,10 +96,12 @@ export function doubtsAbout(
   return Object.keys(doubts).length === 0 ? undefined : doubts;
 }
 
-/** A leading `v` does not matter, and 1.1 is not named by 1.10. */
+const PRERELEASE = '[-.]?(?:rc|RC|alpha|beta|pre|preview)(?![a-zA-Z])';
+
+/** A leading `v` does not matter, and 1.1 is not named by 1.10 or 1.1-rc1. A variant such as 1.1-alpine names it. */
 export function names(text: string, version: string | undefined): boolean {
   const plain = version?.replace(/^v(?=\d)/, '').replaceAll(/\W/g, String.raw`\$&`);
-  return plain !== undefined && new RegExp(String.raw`(?<!\d\.?)${plain}(?!\.?\d)`).test(text);
+  return plain !== undefined && new RegExp(String.raw`(?<!\d\.?)${plain}(?!\.?\d|${PRERELEASE})`).test(text);
 }
 
 function aboutPods(workloads: readonly RenderedWorkload[], version: string | undefined): Doubts {

@@ -73,6 +73,11 @@ test.for([
   ['shop:11.1', '1.1', false],
   ['shop:1.1.2', '1.1', false],
   ['shop:1x1', '1.1', false],
+  ['shop:1.1-rc1', '1.1', false],
+  ['shop:1.1.0-beta.2', '1.1.0', false],
+  ['shop:1.1rc1', '1.1', false],
+  ['shop:1.1-rc1', '1.1-rc1', true],
+  ['shop:1.1-premium', '1.1', true],
 ] as const)('%s names %s: %s', ([text, version, isNamed]) => {
   expect(names(text, version)).toBe(isNamed);
 });
