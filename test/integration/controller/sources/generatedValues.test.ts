@@ -44,6 +44,54 @@ test('A random password survives an upgrade, and its rotation survives a correct
   expect(await password()).toBe('rotated-in-the-pin');
 });
 
+const OPTIONAL_KEYS = `${ROUND}---
+{{ $old := dig "data" "found" (randAlphaNum 20 | b64enc) (lookup "v1" "Secret" .Release.Namespace "db") }}
+apiVersion: v1
+kind: Secret
+metadata: {name: db}
+data:
+  user: YXBw
+  {{- if has (int .Values.round) (list 2 5) }}
+  password: {{ randAlphaNum 20 | b64enc }}
+  found: {{ $old }}
+  plain: YQ==
+  {{- end }}
+`;
+
+test('A generated key outlasts the versions and the pin that drop it, and returns with its value', async () => {
+  const data = async () => (await releases.find('secrets/db'))?.['data'] as Record<string, string>;
+  const ship = async (round: number) => {
+    await setRound(releases, round);
+    await releases.ready('Applied');
+    return await data();
+  };
+  await createChart(releases, OPTIONAL_KEYS);
+  await releases.ready('Applied');
+  const { plain, ...kept } = await ship(2);
+  expect(Object.keys(kept)).toEqual(['found', 'password', 'user']);
+  await releases.suspend();
+  await setRound(releases, 3);
+  const { stdout } = await convoy(['release', 'diff', 'app', '-n', releases.namespace]);
+  expect([/^-\s+plain/m.test(stdout), /^-\s+password/m.test(stdout)], stdout).toEqual([true, false]);
+  await releases.patch({ spec: { suspend: null } });
+  await setPin(1);
+  expect(await data()).toEqual(kept);
+  await releases.event('Warning', 'NotUpdated', 'lacks found, password');
+  await setPin(undefined);
+  expect(await ship(4)).toEqual(kept);
+  expect(await ship(5)).toEqual({ ...kept, plain });
+  expect(await ship(6)).toEqual(kept);
+});
+
+test('With a grace of 0s, a generated key goes with its version', async () => {
+  await createChart(releases, OPTIONAL_KEYS, { syncPolicy: { prune: { grace: '0s' } } });
+  for (const round of [2, 3]) {
+    await setRound(releases, round);
+    await releases.ready('Applied');
+  }
+  expect((await releases.find('secrets/db'))?.['data']).toEqual({ user: 'YXBw' });
+});
+
 test('--rerender renews a random password, and going back undoes that', LONG_ONLY, async () => {
   await createChart(releases, chartOf());
   await releases.ready('Applied');
