@@ -419,11 +419,19 @@ export interface ActionRequest {
   basis?: string;
 }
 
+/** What a dialog relies on. */
+export interface Facts {
+  generation: string;
+  offers: Offer[];
+}
+
 export interface ActionResult {
   ok: boolean;
   text: string;
   /** The object has changed since the dialog opened. */
   isStale?: boolean;
+  /** What is true instead, if the server knows that. The page may not have received it yet. */
+  now?: Facts;
   /** The revision to which the source of a set has moved on. */
   offered?: string;
 }

@@ -3,7 +3,7 @@ import { perform, readUserAction, refusal } from './actions.ts';
 import { generationOf } from './fleetView.ts';
 import { fleetOffers, releaseOffers } from './offers.ts';
 import { overviewOf } from './overview.ts';
-import type { ActionRequest, ActionResult, Hello, Offer } from './protocol.ts';
+import type { ActionRequest, ActionResult, Facts, Hello } from './protocol.ts';
 import { bodyOf, type Route, sendJson, InvalidRequest } from './http.ts';
 import { type Stream, Tab, type View } from './tab.ts';
 import { fleetOf, framed, releaseOf, setOf } from './views.ts';
@@ -122,16 +122,14 @@ async function act(
     return {
       ok: false,
       isStale: true,
+      now,
       text: `${wish.namespace}/${wish.name} has changed since this dialog opened. Check it again.`,
     };
   return { ok: true, text: await perform(session, wish) };
 }
 
 /** The controller writes the status all the time: only what makes the dialog wrong counts. */
-function factsNow(
-  watched: Watched,
-  { verb, namespace, name }: UserAction,
-): { generation: string; offers: Offer[] } | undefined {
+function factsNow(watched: Watched, { verb, namespace, name }: UserAction): Facts | undefined {
   if (verb.startsWith('release ')) {
     const release = watched.release(namespace, name);
     return (

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { READY_MEANINGS } from '../../../api/conditions.ts';
 import { CONSEQUENCES, isTrouble } from '../../../engine/summary/consequences.ts';
 import { remedyFor } from '../../../engine/summary/remedies.ts';
-import type { ActionResult, Offer, Preview, ReleasePage } from '../protocol.ts';
+import type { ActionResult, Facts, Offer, Preview, ReleasePage } from '../protocol.ts';
 import { commandText, type UserAction } from '../userAction.ts';
 import { Moves } from './moves.tsx';
 import { Command, useAnswer } from './parts.tsx';
@@ -79,20 +79,20 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
     result.value = await act({ wish: complete, generation: generation.value, basis });
     isBusy.value = false;
     if (result.value.ok) close();
-    if (result.value.isStale === true) showNewFacts();
+    if (result.value.isStale === true) showNewFacts(result.value.now);
   };
-  const offeredNow = (): Offer | undefined =>
+  const offeredNow = (facts: Facts | undefined = detail.value): Offer | undefined =>
     // What is pruned is checked by its UID.
     wish.verb === 'release prune'
       ? asked
-      : detail.value?.offers.find((one) => one.label === label && one.wish.application === wish.application);
+      : facts?.offers.find((one) => one.label === label && one.wish.application === wish.application);
   /** The page may have changed since the dialog opened: it asks again with what is true now. */
-  const showNewFacts = (): void => {
-    const now = offeredNow();
+  const showNewFacts = (facts: Facts | undefined = detail.value): void => {
+    const now = offeredNow(facts);
     if (now === undefined)
       result.value = { ok: false, text: `${wish.name} has changed, and "${label}" is not offered any more.` };
     offer.value = now ?? offer.value;
-    generation.value = detail.value?.generation ?? '';
+    generation.value = facts?.generation ?? '';
   };
   // The refusal can arrive before the page has the new revision.
   const isOffered =

@@ -240,11 +240,22 @@ test('If the source of a set has moved on, Update now shows the new list and ask
   const dialog = await dialogOf(page, /^Update now/);
   await dialog.getByText(/^prod: /).waitFor();
   expect(await dialog.getByText(/^staging: /).count()).toBe(0);
+  // On a slow connection, the refusal arrives before the new revision.
+  await page.evaluate(`{
+    const { read } = ReadableStreamDefaultReader.prototype;
+    const { promise, resolve } = Promise.withResolvers();
+    window.catchUp = resolve;
+    ReadableStreamDefaultReader.prototype.read = function () {
+      return read.call(this).then((chunk) => promise.then(() => chunk));
+    };
+    document.dispatchEvent(new Event('visibilitychange'));
+  }`);
   await releases.patchConfigMap('shared', { data: { mode: 'three' } });
   await expect.poll(() => releases.dataOf('web-staging'), { timeout: 30_000 }).toEqual({ mode: 'three' });
   await dialog.getByLabel('Reason').fill('a test');
   await dialog.getByRole('button', { name: 'Update now' }).click();
   await dialog.getByRole('alert').waitFor();
+  await page.evaluate('window.catchUp()');
   const { status } = await set.until('Progressing');
   await dialog
     .getByText(`--version ${status?.generated ?? ''}`)
