@@ -81,7 +81,7 @@ test('A week with the shortest Release loses no data, and is never green over a 
   await fails({ image: 'example.com/box:missing' }, /ImagePull/);
   await ship({});
 
-  await fails({ greeting: 'wednesday', migration: 'echo no such column; exit 1' }, /no such column/);
+  await fails({ greeting: 'wednesday', migration: 'exit 1' }, /hook migrate failed/);
   expect(await inPod('deployment/web', 'echo $GREETING')).toBe('tuesday');
   await ship({});
 
