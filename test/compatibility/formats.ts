@@ -14,6 +14,8 @@ export const FORMATS = {
 export type Format = keyof typeof FORMATS;
 /** Only its interface is kept, since it has all that the earlier ones had. */
 export const LAST_FORMAT: Format = 7;
+/** The version of that release. */
+export const LAST_VERSION = '0.1.0';
 
 /** What `record.ts` has recorded from a release. The files never change. */
 type Recording = 'crds.txt' | 'objects.jsonl' | 'interface.txt' | 'answers.jsonl';

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
+import { CLIENT_VERSION } from '../../../client/base/version.ts';
 import { tied } from '../../controlplane/processes.ts';
 import { mayDo } from '../../support/mayDo.ts';
 import { configMapYaml, createRelease, releasesPath, waitForReady } from '../../support/releases.ts';
@@ -145,7 +146,7 @@ test(
     expect(stderr).toContain('--image-pull-secret NAME');
     const changed = { metadata: { labels: { tier: 'front' } } };
     await plane.api.must('PATCH', `${releasesPath('default')}/hello`, changed);
-    expect(await convoy(['install', '--image', 'convoy:0.1.0'])).toMatchObject({ code: 0 });
+    expect(await convoy(['install', '--image', `convoy:${CLIENT_VERSION}`])).toMatchObject({ code: 0 });
   },
 );
 

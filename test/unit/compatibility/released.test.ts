@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { CLIENT_VERSION } from '../../../client/base/version.ts';
+import { isHigher } from '../../../engine/source/semver.ts';
 import { incompatibilities } from '../../compatibility/crdFields.ts';
-import { LAST_FORMAT, recordedLines } from '../../compatibility/formats.ts';
+import { LAST_FORMAT, LAST_VERSION, recordedLines } from '../../compatibility/formats.ts';
 import { interfaceOf } from '../../compatibility/interface.ts';
 import { ROOT } from '../../support/pages.ts';
 
@@ -9,6 +11,10 @@ test('Each command, flag, annotation, reason and metric of the last release stil
   const released = recordedLines(LAST_FORMAT, 'interface.txt');
   expect(released.length).toBeGreaterThan(300);
   expect(released.filter((line) => !current.has(line))).toEqual([]);
+});
+
+test('The version is higher than that of the last release, since an upgrade would otherwise keep its image', () => {
+  expect(isHigher(CLIENT_VERSION, LAST_VERSION)).toBe(true);
 });
 
 const RELEASED = [
