@@ -3,12 +3,16 @@ import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import { APPLICATIONS } from './argoSource.ts';
 import { inventoryOf } from './contained.ts';
 import { Fields } from './fields.ts';
+import { valueAt } from '../objects/pointer.ts';
 import { type CommandWords, deleteStep, type Foreign, type Imported, patchStep } from './imported.ts';
 
 const SETS = 'applicationsets.argoproj.io';
 export const SKIP = 'argocd.argoproj.io/skip-reconcile';
 /** Without the annotation, which a set removes, Argo CD adds the finalizers of delete hooks again. */
 const WITHOUT_FINALIZERS = { metadata: { annotations: { [SKIP]: 'true' }, finalizers: null } };
+/** A self-heal that Argo CD has scheduled runs despite the annotation. That of a parent would put the finalizers of its children back. */
+const NOT_AUTOMATED = { spec: { syncPolicy: { automated: null } } };
+const DETACHED = { ...WITHOUT_FINALIZERS, ...NOT_AUTOMATED };
 
 /**
  * A set cannot be suspended, but it leaves its Applications alone while a generator fails, as an empty matrix does. Its strategy goes,
@@ -19,14 +23,17 @@ const STOP_GENERATING = [
   { op: 'add', path: '/spec/strategy', value: {} },
 ];
 
-export function applicationSteps({ metadata }: KubeObject): Imported['steps'] {
+export function applicationSteps({ metadata, spec }: KubeObject): Imported['steps'] {
   const { name, namespace = '' } = metadata;
   const sets = setsOf(metadata).map((set) => ({ name: set, namespace }));
   const disarm = patchStep(APPLICATIONS, metadata, WITHOUT_FINALIZERS);
+  const isAutomated = (valueAt(spec, '/syncPolicy/automated') ?? undefined) !== undefined;
+  const alone = isAutomated ? [patchStep(APPLICATIONS, metadata, NOT_AUTOMATED)] : [];
+  const inSets = sets.flatMap((set) => [...stopSteps(set), patchStep(APPLICATIONS, metadata, DETACHED)]);
   return {
     // First for all of them: an Application of Applications would put the finalizers back, and they would delete the objects.
     stop: [['kubectl', '-n', namespace, 'annotate', APPLICATIONS, name, `${SKIP}=true`, '--overwrite']],
-    detach: sets.flatMap((set) => [...stopSteps(set), disarm]),
+    detach: sets.length === 0 ? alone : inSets,
     // A set would make a deleted Application again.
     remove: [...(sets.length === 0 ? [disarm] : sets.map(orphanStep)), deleteStep(APPLICATIONS, metadata)],
   };
@@ -42,7 +49,7 @@ export function setSteps({ metadata }: KubeObject): Imported['steps'] {
     detach: [
       ...stopSteps(metadata),
       [...kubectl, 'get', APPLICATIONS, '-o', owned, '>', file],
-      [...kubectl, 'patch', '-f', file, '--type', 'merge', '-p', JSON.stringify(WITHOUT_FINALIZERS)],
+      [...kubectl, 'patch', '-f', file, '--type', 'merge', '-p', JSON.stringify(DETACHED)],
     ],
     remove: [orphanStep(metadata), [...kubectl, 'delete', '-f', file]],
   };

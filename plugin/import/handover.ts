@@ -109,7 +109,7 @@ export function handover(
     {
       text: [
         'Stop the other tool, so that it deletes nothing.',
-        ...(detach.length === 0 ? [] : WHY_THIS_WAIT),
+        ...(detach.some((words) => words.includes('wait')) ? WHY_THIS_WAIT : []),
         ...(written === undefined
           ? []
           : ['From here on, do not run import --write again: it would suspend the Releases too.']),

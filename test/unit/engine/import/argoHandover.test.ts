@@ -84,3 +84,14 @@ test('An Application that applies its own set is handed over', async () => {
     ...['annotate root', 'patch top', 'wait top', 'patch root', 'delete top', 'delete root'],
   ]);
 });
+
+test('An automated parent can no longer heal itself when its children are stopped', async () => {
+  const automated = (one: KubeObject) => ({
+    ...one,
+    spec: { ...specOf(one.metadata.name), syncPolicy: { automated: { selfHeal: true } } },
+  });
+  const parent = automated(application('parent', undefined, ['Application/child', 'ApplicationSet/sites']));
+  const commands = await handoverOf([automated(application('child')), EAST, WEST, SITES, parent]);
+  const patches = commands.filter((one) => one.startsWith('patch'));
+  expect(patches.slice(0, 3)).toEqual(['patch parent', 'patch child', 'patch sites']);
+});
