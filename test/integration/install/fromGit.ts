@@ -12,7 +12,7 @@ import { Processes } from '../../kubelet/processes.ts';
 import { GitServer } from '../../sources/gitServer.ts';
 import { Repository } from '../../sources/repository.ts';
 import { useConvoy } from '../plugin/plugin.ts';
-import { hookJob } from '../../sources/chart.ts';
+import { hookJob, ROUND } from '../../sources/chart.ts';
 import { commandsIn, readPage } from '../../support/pages.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { Releases } from '../controller/fixture.ts';
@@ -98,7 +98,7 @@ export async function rebuildAndRestore(tool: BackupTool) {
   for (const round of [1, 2]) {
     const commit = await repository.commit({
       'shop/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
-      'shop/templates/all.yaml': [secret, hookJob('init', 'pre-install,pre-upgrade')].join('\n---\n'),
+      'shop/templates/all.yaml': [secret, ROUND, hookJob('init', 'pre-install,pre-upgrade')].join('\n---\n'),
       'clusters/prod/shop.yaml': shop(round),
       'clusters/prod/velero.yaml': releaseOf('velero', { source: { inline: configMapYaml('velero') } }),
     });
