@@ -34,7 +34,7 @@ test('a cluster follows Git, and an empty one gets all of it back', { timeout: T
   expect((await first.run(install)).stderr).toContain('cannot read the repository');
   expect(await repository.git('status', '--porcelain')).toBe('');
   writeFileSync(join(keys, 'token'), `${TOKEN}\n`);
-  expect(await first.succeed(install)).toContain("git add 'clusters/prod/convoy'");
+  expect(await first.succeed(install)).toContain('git add clusters/prod/convoy &&');
   expect((await first.run('doctor')).stdout).toContain('its root Release is not ready');
   const pods = await first.get('pods', '.items[*].metadata.name');
   await first.receive(await repository.commit({}));
