@@ -3062,6 +3062,15 @@ spec:
                       description: The objects that hooks of the install have made, and that no upgrade makes again.
                       maxItems: 100
                       x-kubernetes-list-type: atomic
+                    generatedBefore:
+                      type: array
+                      items:
+                        type: string
+                        description: The name of a Secret, a slash and the key; or * for all.
+                        maxLength: 507
+                      description: The generated keys of the renders that have left this status since lastSuccessful changed. Secrets may still have them.
+                      maxItems: 256
+                      x-kubernetes-list-type: atomic
                     rerender:
                       type: string
                       description: The last sync request that asked to render the chart again.

@@ -83,6 +83,34 @@ test('A generated key outlasts the versions and the pin that drop it, and return
   expect(await ship(6)).toEqual(kept);
 });
 
+test('A generated key outlasts a version that has stopped at a gate, and the next one, which stops before its Secret', async () => {
+  const data = async () => (await releases.find('secrets/db'))?.['data'] as Record<string, string>;
+  const inWave = (wave: number) => `annotations: {convoy.kumodo.io/apply-order: "${wave}"}`;
+  const unbound = (round: number, wave: number) => `{{ if eq (int .Values.round) ${round} }}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: claim-${round}, ${inWave(wave)}}
+spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+{{ end }}
+`;
+  const parts = [
+    OPTIONAL_KEYS.replace('{name: db}', `{name: db, ${inWave(1)}}`),
+    `{apiVersion: v1, kind: ConfigMap, metadata: {name: last, ${inWave(2)}}}\n`,
+    ...[unbound(2, 1), unbound(3, 0)],
+  ];
+  await createChart(releases, parts.join('---\n'), { healthAssessment: {} });
+  await releases.ready('Applied');
+  for (const round of [2, 3]) {
+    await setRound(releases, round);
+    await releases.ready('WaitingForWaveHealth');
+  }
+  const { plain: _, ...kept } = await data();
+  expect(Object.keys(kept)).toEqual(['found', 'password', 'user']);
+  await setRound(releases, 4);
+  await releases.applied();
+  expect(await data()).toEqual(kept);
+});
+
 test('With a grace of 0s, a generated key goes with its version', async () => {
   await createChart(releases, OPTIONAL_KEYS, { syncPolicy: { prune: { grace: '0s' } } });
   for (const round of [2, 3]) {

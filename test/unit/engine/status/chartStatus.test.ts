@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import type { ReleaseStatus } from '../../../../api/release.ts';
+import { defined } from '../../../../engine/objects/value.ts';
 import { chartStatusOf, knownRender } from '../../../../engine/status/chartStatus.ts';
 import { asksCluster, helmActionOf, withoutInstallation } from '../../../../engine/status/installation.ts';
 import { openedStatus } from '../../../../engine/migrate/door.ts';
@@ -15,6 +17,18 @@ test.each([
   ['content that is no chart', undefined, { revision: 3, renders: [2, 1].map(render) }],
 ])('With %s, the applied and the healthy render stay known', (_, current, expected) => {
   expect(chartStatusOf(status, current && { render: current, rerender: undefined })).toEqual(expected);
+});
+
+test('The generated keys of a render that has stopped half-way stay known until another one is applied', () => {
+  const next = (from: ReleaseStatus, revision: number, applied = {}) => {
+    const current = { render: { ...render(revision), generated: ['db/all'] }, rerender: undefined };
+    return defined({ ...from, chart: chartStatusOf({ ...from, ...applied }, current, from) });
+  };
+  const stopped = { ...render(3), generated: ['db/all', 'db/new'] };
+  const later = next(next({ ...status, chart: { ...chart, renders: [stopped, render(2)] } }, 4), 5);
+  expect(later.chart.generatedBefore).toEqual(['db/new']);
+  const applied = next(later, 5, { lastSuccessful: record(5) });
+  expect(applied.chart.generatedBefore).toBeUndefined();
 });
 
 test('The record of a chart ends when nothing of it is applied', () => {
