@@ -59,6 +59,7 @@ test.each(CASES)(
       await estate.rest();
       await vi.waitFor(
         async () => {
+          await estate.decide();
           const [lies, facts] = [await estate.lies(), await estate.facts()];
           const after = `after ${kind} ${mode} ${policy} ${steps.slice(0, index + 1).join()}`;
           expect(lies, `${after}: ${lies.join('; ')}\n${facts}`).toEqual([]);
@@ -72,6 +73,7 @@ test.each(CASES)(
     await estate.want(fix);
     await vi.waitFor(
       async () => {
+        await estate.decide();
         const found = [await estate.state(), ...(await Promise.all(ACCOUNTS.map((one) => estate.runs(one))))];
         const facts = `the fix after ${kind} ${mode} ${policy} ${steps.join()}\n${await estate.facts()}`;
         expect(found, facts).toEqual(['Completed', ...ACCOUNTS.map(() => fix)]);

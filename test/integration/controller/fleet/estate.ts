@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { Release } from '../../../../api/release.ts';
+import type { ReleaseSet } from '../../../../api/set.ts';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
 import { conditionOf } from '../../../../engine/status/conditions.ts';
 import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
@@ -44,6 +45,7 @@ export class Estate {
   readonly #versions: { text: string; flaw: Flaw | undefined }[] = [];
   #first = '';
   #isBack = false;
+  #hasHadIncident = false;
 
   constructor(releases: Releases, set: ReturnType<typeof useSet>, kind: string) {
     this.#releases = releases;
@@ -91,6 +93,7 @@ export class Estate {
     if (number === this.wanted.at(-1)) return;
     const source = await this.#source(number);
     this.#isBack = false;
+    this.#hasHadIncident ||= this.#isBad(number);
     if (this.#isSet) await this.#set.edit({ template: { spec: { source } } });
     else await this.#editFleet({ version: `v${number}` });
   }
@@ -98,6 +101,18 @@ export class Estate {
   async goBack() {
     await this.act('SetVersion', { version: this.#first, expedite: true });
     this.#isBack = true;
+    this.#hasHadIncident = true;
+  }
+
+  /** After an incident, no commit repairs production of a set (docs/reference/sets.md, "Rollouts"). On call decides for a good one. */
+  async decide() {
+    if (!this.#hasHadIncident || this.#isBack || this.#isBad(this.wanted.at(-1) ?? 1)) return;
+    const set = await this.#ownSet();
+    const { generated: version, applications: [one] = [], observedGeneration } = set?.status ?? {};
+    if (one === undefined || observedGeneration !== set?.metadata.generation) return;
+    if (one.isHeld === true) await this.act('Resume', { application: one.name, version });
+    else if (one.message?.endsWith('fleet expedite ends the wait') === true)
+      await this.act('Expedite', { application: one.name, version });
   }
 
   /** It may be refused. */
@@ -131,12 +146,13 @@ export class Estate {
       .toBe(true);
   }
 
-  /** Undefined until the last change is seen. */
+  /** Undefined until the last change is seen. The Fleet of a set only knows what the set has let go. */
   async state() {
     const set = await this.#ownSet();
-    return set?.status?.observedGeneration === set?.metadata.generation
-      ? stateOf(await this.#set.fleet())
-      : undefined;
+    if (set?.status?.observedGeneration !== set?.metadata.generation) return undefined;
+    const state = stateOf(await this.#set.fleet());
+    const ofSet = this.#isBack ? undefined : set?.status?.applications?.[0]?.state;
+    return state === 'Completed' && ofSet !== undefined && ofSet !== 'Proven' ? ofSet : state;
   }
 
   /** The version whose pods are all ready. */
@@ -152,23 +168,24 @@ export class Estate {
   async lies() {
     const [state, set, members] = [await this.state(), await this.#ownSet(), await this.#members()];
     const wanted = this.#isBack ? 1 : (this.wanted.at(-1) ?? 1);
-    const isBad = (number: number) => this.#versions[number - 1]?.flaw !== undefined;
     const taking = members.filter(({ spec }) => spec.suspend !== true && spec.pin === undefined);
     const running = await Promise.all(taking.map(({ metadata }) => this.runs(metadata.name)));
-    const isDone = !isBad(wanted) && running.every((number) => number === wanted);
+    const isDone = !this.#isBad(wanted) && running.every((number) => number === wanted);
     const { status, metadata } = await this.#set.fleet();
     const why = conditionOf(status?.conditions, 'Converged')?.message ?? metadata.name;
     const isLeftOut = taking.length < members.length || /pinned|suspended|left out/.test(why);
     const said = {
-      'a bad version has left the canary': members.slice(1).some((member) => isBad(this.#numberOf(member))),
+      'a bad version has left the canary': members
+        .slice(1)
+        .some((member) => this.#isBad(this.#numberOf(member))),
       'Converged, but not all run a good version that is wanted': state === 'Completed' && !isDone,
       'the set is ready, but its Releases are not':
-        set && condition(set, 'Ready')?.status === 'True' && !isDone,
-      'a good version does not complete': !isBad(wanted) && !isLeftOut && state !== 'Completed',
+        conditionOf(set?.status?.conditions, 'Ready')?.status === 'True' && !isDone,
+      'a good version does not complete': !this.#isBad(wanted) && !isLeftOut && state !== 'Completed',
       'a member is not ready with a completed version':
         state === 'Completed' && taking.some((member) => condition(member, 'Ready')?.status !== 'True'),
     };
-    return Object.entries(said).flatMap(([lie, is]) => (is === true ? lie : []));
+    return Object.entries(said).flatMap(([lie, is]) => (is ? lie : []));
   }
 
   async facts() {
@@ -184,6 +201,10 @@ export class Estate {
       .join('\n');
   }
 
+  #isBad(number: number) {
+    return this.#versions[number - 1]?.flaw !== undefined;
+  }
+
   #numberOf({ spec: { source } }: Release) {
     return this.#isSet
       ? this.#versions.findIndex(({ text }) => text === source.inline) + 1
@@ -194,9 +215,8 @@ export class Estate {
     return Promise.all(ACCOUNTS.map((account) => this.#releases.get(account)));
   }
 
-  /** Its conditions read like those of a Release. */
   async #ownSet() {
-    return (await this.#releases.findAt(`${this.#set.path('releasesets')}/${SET}`)) as Release | undefined;
+    return (await this.#releases.findAt(`${this.#set.path('releasesets')}/${SET}`)) as ReleaseSet | undefined;
   }
 
   async #source(number: number) {
