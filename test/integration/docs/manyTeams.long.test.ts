@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
+import { FORMAT_OF_CRD } from '../../../api/format.ts';
+import { CRD_OF_RELEASES } from '../../../engine/migrate/crds.ts';
 import { CertificateAuthority } from '../../controlplane/certificates.ts';
 import { useControlPlane, useOwnCluster } from '../../controlplane/fixture.ts';
 import { GitServer } from '../../sources/gitServer.ts';
@@ -112,17 +114,8 @@ test('Three teams share one login and two clusters', async () => {
   );
 });
 
-test('The controller does not start with a CRD that would drop the namespace of a Cluster', async () => {
-  const path =
-    '/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/clusterRef/properties/namespace';
-  await home.kubectl(
-    'patch',
-    'crd',
-    'releases.core.convoy.kumodo.io',
-    '--type=json',
-    '-p',
-    JSON.stringify([{ op: 'remove', path }]),
-  );
+test('The controller does not start with the CRDs of an earlier format, which would drop fields', async () => {
+  await home.kubectl('annotate', '--overwrite', 'crd', CRD_OF_RELEASES, `${FORMAT_OF_CRD}=7`);
   const args = [
     join(ROOT, 'controller/main.ts'),
     '--kubeconfig',
@@ -130,5 +123,7 @@ test('The controller does not start with a CRD that would drop the namespace of 
     '--listen',
     '127.0.0.1:0',
   ];
-  await expect(promisify(execFile)(process.execPath, args)).rejects.toThrow('apply the CRDs of this version');
+  await expect(promisify(execFile)(process.execPath, args)).rejects.toThrow(
+    /are of format 7, .*kubectl convoy upgrade/,
+  );
 });

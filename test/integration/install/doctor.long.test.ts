@@ -28,7 +28,7 @@ beforeAll(async () => {
 
 test('Doctor finds nothing wrong with a new installation', async () => {
   const { code, stdout } = await cluster.convoy(['doctor']);
-  expect(stdout).toMatch(/^The installed CRDs are of format \d+ .*\n✔ \d+ checks passed\n$/);
+  expect(stdout).toMatch(/^The installed CRDs are of format \d+\. .*\n✔ \d+ checks passed\n$/);
   expect(code).toBe(0);
 });
 

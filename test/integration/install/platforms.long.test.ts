@@ -1,10 +1,11 @@
 // Admission policies and a mutator that imitate OpenShift, GKE Autopilot and AKS, all at once.
 import { execFile } from 'node:child_process';
-import { copyFile, symlink } from 'node:fs/promises';
+import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { testFolder } from '../../sources/standIn.ts';
+import { asUser } from '../../support/npm.ts';
 import { configMapYaml, createRelease, waitForReady } from '../../support/releases.ts';
 import { useEmptyCluster } from './installed.ts';
 
@@ -89,7 +90,7 @@ test(
     const { plane, convoy } = cluster;
     const old = await testFolder();
     await run('sh', ['-c', 'git archive "$1" | tar -x -C "$2"', 'sh', RELEASED, old], { cwd: ROOT });
-    await symlink(join(ROOT, 'node_modules'), join(old, 'node_modules'));
+    await asUser(old, 'npm', 'ci', '--ignore-scripts');
     // The node has only today's image, whose controller refuses an older CRD of Releases.
     await copyFile(join(ROOT, RELEASE_CRD), join(old, RELEASE_CRD));
     await run(process.execPath, ['plugin/build.ts'], { cwd: old });

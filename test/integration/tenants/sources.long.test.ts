@@ -36,6 +36,8 @@ const GOOD = {
   helm: CHART,
 };
 
+const ZEROS = gzipSync(Buffer.alloc(1024 * MIB), { level: 1 });
+
 const endless: RequestListener = (_, response) => {
   const part = Buffer.alloc(MIB);
   const send = (): void => {
@@ -58,9 +60,10 @@ const CASES: readonly Case[] = [
   { name: 'a file without an end', file: endless, says: /is larger than 64 MiB/ },
   {
     name: 'an archive that unpacks to 1 GiB',
-    file: gzipSync(Buffer.alloc(1024 * MIB), { level: 1 }),
+    file: Buffer.concat([files({ 'a.yaml': '' }), ZEROS]),
     says: /unpacks to more than 64 MiB/,
   },
+  { name: '1 GiB of zeros that are no archive', file: ZEROS, says: /is not a readable tar\.gz archive/ },
   {
     name: 'an archive with 20,000 files',
     file: tarGzOf(Array.from({ length: 20_000 }, (_, index) => ({ path: `${index}.yaml` }))),

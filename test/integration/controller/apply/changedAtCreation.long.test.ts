@@ -80,16 +80,18 @@ test.each(
   const uid = () =>
     releases.cluster.kubectl('get', kind, 'a', '-n', releases.namespace, '-o=jsonpath={.metadata.uid}');
   await releases.create({ source: { inline: source('one', 'first') } });
-  await releases.ready('Applied');
+  await releases.applied();
   const before = await uid();
 
   await releases.restartController();
   await releases.inline(source('one', 'second'));
-  await releases.ready('Applied');
+  await releases.applied();
   await releases.sync();
   expect(await uid()).toBe(before);
   await releases.inline(source('two', 'second'));
 
-  const message = readyMessage(await releases.ready(policy === 'Apply' ? 'DryRunFailed' : 'Applied'));
+  const message = readyMessage(
+    await (policy === 'Apply' ? releases.ready('DryRunFailed') : releases.applied()),
+  );
   expect((await uid()) === before, message).toBe(policy === 'Apply');
 });

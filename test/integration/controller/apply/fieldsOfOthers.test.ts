@@ -39,6 +39,7 @@ test(
   'A workload loses its ServiceAccount with the source, also in a pin, unless somebody else has set it',
   LONG_ONLY,
   async () => {
+    for (const name of ['a', 'b', 'c', 'by-hand']) await kubectl('create', 'serviceaccount', name);
     const account = () => field('deployment/web', '.spec.template.spec.serviceAccountName');
     await releases.create({ source: { inline: web() } });
     await releases.ready('Applied');

@@ -276,6 +276,8 @@ describe('A suspended Release whose inventory was deleted', () => {
     const list = await releases.cluster.api.must('GET', secrets);
     for (const { metadata } of list['items'] as ApiObject[])
       await removeWithoutFinalizer(`${secrets}/${metadata.name}`);
+    // The controller still has the render in its memory.
+    await releases.restartController();
     await releases.deleteAndWait();
     await releases.event('Warning', 'LeftBehind', `convoy.kumodo.io/release=${NAME}`);
     expect(await releases.find('configmaps/web')).toBeDefined();

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { FINALIZER } from '../../../../api/annotations.ts';
+import { FORMAT } from '../../../../api/format.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { documents, NAME, namesIn, useReleases } from '../fixture.ts';
 import { boatCrdYaml, boatYaml } from '../objects.ts';
@@ -30,6 +31,7 @@ test('The inventory lists each object with its UID, wave, stage and render', asy
   const web = await releases.find('configmaps/web');
   const titanic = await releases.find('boats/titanic', `/apis/${group}/v1`);
   expect(shard?.['spec']).toEqual({
+    format: FORMAT,
     checkpoint: expect.stringContaining(String(renderRef)) as string,
     entries: [
       expect.objectContaining({ name: `boats.${group}`, namespace: '', wave: 0, stage: 'Types', renderRef }),

@@ -15,7 +15,16 @@ import { sized } from '../../../support/size.ts';
 
 /** The steps of a reconcile, in their order, and those that write its status. */
 const STEPS = [
-  ...['migrate', 'takeRequest', 'begin', 'readSource', 'renderSource', 'planRender', 'decide', 'testRender'],
+  ...[
+    'takeOver',
+    'begin',
+    'validRequest',
+    'readSource',
+    'renderSource',
+    'planRender',
+    'decide',
+    'testRender',
+  ],
   ...[
     'storeAttempt',
     'runPreSyncHooks',
@@ -97,7 +106,7 @@ test.each(sized({ short: STEPS.filter((_, index) => index % 3 === 0), long: STEP
   },
 );
 
-test.each(['takeRequest', 'applyWaves'])(
+test.each(['validRequest', 'applyWaves'])(
   '`sync --wait` fails with an error in %s, also if it has failed before',
   async (step) => {
     await ready();
