@@ -4,6 +4,7 @@ import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
+import { CLIENT_VERSION } from '../../../client/base/version.ts';
 import { testFolder } from '../../sources/standIn.ts';
 import { asUser } from '../../support/npm.ts';
 import { configMapYaml, createRelease, waitForReady } from '../../support/releases.ts';
@@ -94,9 +95,13 @@ test(
     // The node has only today's image, whose controller refuses an older CRD of Releases.
     await copyFile(join(ROOT, RELEASE_CRD), join(old, RELEASE_CRD));
     await run(process.execPath, ['plugin/build.ts'], { cwd: old });
-    await run(join(old, 'dist', 'kubectl-convoy'), ['install', '--grant', 'edit'], {
-      env: convoy.environment(),
-    });
+    await run(
+      join(old, 'dist', 'kubectl-convoy'),
+      ['install', '--grant', 'edit', '--image', `convoy:${CLIENT_VERSION}`],
+      {
+        env: convoy.environment(),
+      },
+    );
     const own = ['-n', 'convoy-system', 'deployment/convoy-controller'];
     const add = [
       { op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--remote-networks=10.0.0.0/8' },

@@ -3,6 +3,7 @@ import type { RequestListener } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { Header } from 'tar';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Content } from '../../../api/release.ts';
 import { tied } from '../../controlplane/processes.ts';
@@ -37,6 +38,8 @@ const GOOD = {
 };
 
 const ZEROS = gzipSync(Buffer.alloc(1024 * MIB), { level: 1 });
+const HEAD_OF_ZEROS = Buffer.alloc(512);
+new Header({ path: 'a.yaml', type: 'File', size: 1024 * MIB }).encode(HEAD_OF_ZEROS, 0);
 
 const endless: RequestListener = (_, response) => {
   const part = Buffer.alloc(MIB);
@@ -60,7 +63,7 @@ const CASES: readonly Case[] = [
   { name: 'a file without an end', file: endless, says: /is larger than 64 MiB/ },
   {
     name: 'an archive that unpacks to 1 GiB',
-    file: Buffer.concat([files({ 'a.yaml': '' }), ZEROS]),
+    file: Buffer.concat([gzipSync(HEAD_OF_ZEROS), ZEROS]),
     says: /unpacks to more than 64 MiB/,
   },
   { name: '1 GiB of zeros that are no archive', file: ZEROS, says: /is not a readable tar\.gz archive/ },

@@ -90,8 +90,8 @@ test.each(
   expect(await uid()).toBe(before);
   await releases.inline(source('two', 'second'));
 
-  const message = readyMessage(
-    await (policy === 'Apply' ? releases.ready('DryRunFailed') : releases.applied()),
-  );
-  expect((await uid()) === before, message).toBe(policy === 'Apply');
+  // A claim may have data, so it is never recreated.
+  const stays = policy === 'Apply' || kind === 'PersistentVolumeClaim';
+  const message = readyMessage(await (stays ? releases.ready('DryRunFailed') : releases.applied()));
+  expect((await uid()) === before, message).toBe(stays);
 });

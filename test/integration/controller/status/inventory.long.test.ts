@@ -53,6 +53,7 @@ test('The inventory lists each object with its UID, wave, stage and render', asy
         stage: 'Regular',
         deleteOrder: -3,
         renderRef,
+        health: { state: 'Healthy', message: 'exists', since: expect.any(String) as string, renderRef },
       },
     ],
   });
