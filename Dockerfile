@@ -1,4 +1,4 @@
-# docker build -t convoy:0.2.0 .
+# docker build -t convoy:0.3.0 .
 # What the image contains is defined in tools/image/content.ts. This file only runs that in a Debian.
 
 # A Debian 12 or 13 with Go, git and make.

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: globalhealthrulesets.core.convoy.kumodo.io
   annotations:
-    convoy.kumodo.io/format: "8"
+    convoy.kumodo.io/format: "9"
 spec:
   group: core.convoy.kumodo.io
   scope: Cluster

@@ -10,12 +10,13 @@ export const FORMATS = {
   5: '24fb06b8',
   6: '552744ea',
   7: '4be9bd78',
+  8: '61f79bd1',
 } as const;
 export type Format = keyof typeof FORMATS;
 /** Only its interface is kept, since it has all that the earlier ones had. */
-export const LAST_FORMAT: Format = 7;
+export const LAST_FORMAT: Format = 8;
 /** The version of that release. */
-export const LAST_VERSION = '0.1.0';
+export const LAST_VERSION = '0.2.0';
 
 /** What `record.ts` has recorded from a release. The files never change. */
 type Recording = 'crds.txt' | 'objects.jsonl' | 'interface.txt' | 'answers.jsonl';

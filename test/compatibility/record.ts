@@ -16,12 +16,14 @@ import {
   createFleet,
   playChart,
   playChartStates,
+  playDroppedKey,
   playGrace,
   playReleases,
   playRemoved,
   playRunningHook,
   playSet,
   playSetWithFleet,
+  playUndecided,
   playWaiting,
 } from './scenario.ts';
 import { readStored } from './stored.ts';
@@ -81,7 +83,8 @@ async function play(cluster: ControlPlane): Promise<void> {
   if (format >= 4) await Promise.all([playChartStates(releases), playSet(api, releases)]);
   if (format >= 5) await Promise.all([playWaiting(releases), playSetWithFleet(api, releases)]);
   if (format >= 6) await Promise.all([playGrace(releases), playRunningHook(releases)]);
-  if (format >= 6) await playRemoved(api, releases, format);
+  if (format === 6 || format === 7) await playRemoved(api, releases, format);
+  if (format >= 8) await Promise.all([playDroppedKey(releases), playUndecided(api, releases)]);
   await createFleet(api, releases);
   const rollout = (
     version: string,

@@ -2,6 +2,7 @@ import { API_VERSION } from '../../api/group.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import type { ApiAccess } from '../controlplane/apiAccess.ts';
 import { tarGzOf } from '../support/archive.ts';
+import { ANY_SCHEMA, crdOf } from '../support/crd.ts';
 import { releasesPath } from '../support/releases.ts';
 import { claimOf, configMapIn, deploymentIn, sourceOf } from '../support/wavedObjects.ts';
 import type { Releases } from '../integration/controller/fixture.ts';
@@ -295,6 +296,67 @@ export async function playRunningHook(stage: Stage): Promise<void> {
     { name },
   );
   await stage.until(({ status }) => status?.hooks?.[0]?.message?.startsWith('1 active') === true, name);
+}
+
+const DROPPING = `apiVersion: v1
+kind: Secret
+metadata: {name: dropping}
+data:
+  admin: {{ randAlpha 12 | b64enc }}
+  {{- if .Values.database }}
+  database: {{ randAlpha 12 | b64enc }}
+  {{- end }}
+`;
+
+/** A chart that is pinned to a version without one of its generated keys. Format 8 leaves that key in the Secret. */
+export async function playDroppedKey(stage: Stage): Promise<void> {
+  const name = 'dropping';
+  const archive = tarGzOf([
+    { path: 'Chart.yaml', content: `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n` },
+    { path: 'templates/app.yaml', content: DROPPING },
+  ]);
+  await stage.createConfigMap(`source-${name}`, { binaryData: { 'chart.tgz': archive.toString('base64') } });
+  await stage.create(
+    { source: { configMap: { name: `source-${name}` } }, content: { type: 'helm' } },
+    { name },
+  );
+  await stage.ready('Applied', name);
+  await stage.patch({ spec: { content: { helm: { values: { database: true } } } } }, name);
+  await stage.ready('Applied', name);
+  await stage.patch({ spec: { pin: { history: 1 } } }, name);
+  await stage.ready('Pinned', name);
+}
+
+/** Format 8 does not know this kind, and later formats know it as harmless. */
+export const ALERT_RULES = crdOf({
+  group: 'grafana.integreatly.org',
+  kind: 'GrafanaAlertRuleGroup',
+  schema: ANY_SCHEMA,
+});
+
+export async function installAlertRules(api: ApiAccess): Promise<void> {
+  const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+  await api.must('POST', crds, ALERT_RULES);
+  await api.waitForNamed(crds, ALERT_RULES.metadata.name, (crd) =>
+    JSON.stringify(crd).includes('"Established"'),
+  );
+}
+
+/** A Release with a removed custom resource that waits for a decision. */
+export async function playUndecided(api: ApiAccess, stage: Stage): Promise<void> {
+  const name = 'undecided';
+  await installAlertRules(api);
+  const rules = {
+    apiVersion: `${ALERT_RULES.spec.group}/v1`,
+    kind: ALERT_RULES.spec.names.kind,
+    metadata: { name, finalizers: ['example.com/operator'] },
+  };
+  const rest = configMapIn({ wave: 0 }, name);
+  const syncPolicy = { prune: { orphaned: true } };
+  await stage.create({ source: { inline: sourceOf(rest, rules) }, syncPolicy }, { name });
+  await stage.ready('Applied', name);
+  await stage.inline(sourceOf(rest), name);
+  await stage.ready('PruneUndecided', name);
 }
 
 export const ACCOUNTS = ['own', 'a', 'b'] as const;

@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
-import { API_VERSION, GROUP } from '../../api/group.ts';
+import { API_VERSION } from '../../api/group.ts';
+import { groupOf } from '../../api/object.ts';
 import type { ApiAccess, ApiObject } from '../controlplane/apiAccess.ts';
 import type { Cluster } from '../controlplane/cluster.ts';
 import { commandsWith } from '../controlplane/processes.ts';
@@ -19,6 +20,7 @@ const COLLECTIONS: Readonly<Record<string, readonly string[]>> = {
   v1: ['configmaps', 'secrets', 'persistentvolumeclaims'],
   'apps/v1': ['deployments'],
   'batch/v1': ['jobs'],
+  'grafana.integreatly.org/v1': ['grafanaalertrulegroups'],
 };
 
 /** An object, and its key in etcd. */
@@ -44,7 +46,8 @@ export async function readStored(api: ApiAccess, namespace: string): Promise<Sto
         const { resourceVersion: _, ...metadata } = item.metadata as ApiObject['metadata'] & {
           resourceVersion: string;
         };
-        const key = `/registry/${apiVersion === API_VERSION ? `${GROUP}/` : ''}${plural}/${namespace}/${metadata.name}`;
+        const group = groupOf(apiVersion);
+        const key = `/registry/${group.includes('.') ? `${group}/` : ''}${plural}/${namespace}/${metadata.name}`;
         if (metadata.name !== 'kube-root-ca.crt')
           stored.push({ key, object: { ...item, apiVersion, kind, metadata } });
       }

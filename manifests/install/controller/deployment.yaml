@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy-controller
     app.kubernetes.io/part-of: convoy
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
 spec:
   # One replica is active, and the other one is on standby.
   replicas: 2
@@ -38,7 +38,7 @@ spec:
                   matchLabels: { app.kubernetes.io/name: convoy-controller }
       containers:
         - name: controller
-          image: convoy:0.2.0
+          image: convoy:0.3.0
           # A node would look for this name on Docker Hub. With an image in a registry, add the component ../pulled.
           imagePullPolicy: Never
           # Node would not collect the processes that git leaves behind.

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy-dashboard
     app.kubernetes.io/part-of: convoy
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
 spec:
   replicas: 2
   selector:
@@ -36,7 +36,7 @@ spec:
                   matchLabels: { app.kubernetes.io/name: convoy-dashboard }
       containers:
         - name: dashboard
-          image: convoy:0.2.0
+          image: convoy:0.3.0
           imagePullPolicy: Never
           command: [tini, --, node, --max-semi-space-size=4, --heap-growing-percent=25, dashboard/main.js]
           args: [--namespace=convoy-system]

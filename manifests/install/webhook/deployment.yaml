@@ -34,7 +34,7 @@ spec:
                   matchLabels: { app.kubernetes.io/name: convoy-webhook }
       containers:
         - name: webhook
-          image: convoy:0.2.0
+          image: convoy:0.3.0
           # A node would look for this name on Docker Hub. With an image in a registry, add the component ../pulled.
           imagePullPolicy: Never
           command: [node, --max-semi-space-size=2, --heap-growing-percent=25, --no-sparkplug, webhook/main.js]

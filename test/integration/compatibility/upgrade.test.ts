@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { FORMAT } from '../../../api/format.ts';
 import { API_VERSION } from '../../../api/group.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { Release } from '../../../api/release.ts';
 import { LAST_FORMAT, type Format, namespaceOf, recordedLines } from '../../compatibility/formats.ts';
 import { jsonFields } from '../../compatibility/interface.ts';
-import { ACCOUNTS, shop } from '../../compatibility/scenario.ts';
+import { ACCOUNTS, installAlertRules, shop } from '../../compatibility/scenario.ts';
 import { type Stored, writeStored } from '../../compatibility/stored.ts';
 import type { ApiObject } from '../../controlplane/apiAccess.ts';
 import { useAuditedCluster } from '../../controlplane/fixture.ts';
@@ -58,7 +59,7 @@ async function killWhileMigrating(namespace: string): Promise<void> {
 }
 
 // The tests of a format continue each other, as the days after an upgrade do.
-describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
+describe.each<Format>(sized({ short: [8], long: [1, 2, 3, 4, 5, 6, 7] }))(
   'After an upgrade from format %i',
   (format) => {
     const namespace = namespaceOf(format);
@@ -82,6 +83,9 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
         ({ metadata }) => [metadata.uid, metadata.deletionTimestamp],
       ),
       data: (await list('/api/v1', 'configmaps')).map(({ metadata, data }) => [metadata.uid, data]),
+      secrets: (await list('/api/v1', 'secrets'))
+        .filter(({ type }) => type === 'Opaque')
+        .map(({ metadata, data }) => [metadata.name, metadata.uid, data]),
     });
     const image = async () =>
       await cluster.kubectl(
@@ -109,6 +113,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
         // The controller derives the end from this time.
         if (rollout?.renderRef === probation.renderRef) rollout.startedAt = new Date().toISOString();
       }
+      if (format >= 8) await installAlertRules(cluster.api);
       await writeStored(cluster, stored);
       for (const { metadata } of recorded('Deployment')) {
         const query = `labelSelector=app%3D${metadata.name}`;
@@ -131,7 +136,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
       for (const old of recorded('Release') as unknown as Release[]) {
         const { name } = old.metadata;
         await releases.until(
-          (one) => one.status?.format === 8 && condition(one, 'Healthy')?.reason !== 'NotAssessed',
+          (one) => one.status?.format === FORMAT && condition(one, 'Healthy')?.reason !== 'NotAssessed',
           name,
         );
         const now = await releases.ready(condition(old, 'Ready')?.reason ?? '', name);
@@ -157,7 +162,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
             sync: sync?.recent,
           };
         };
-        expect(kept(now)).toEqual(kept(withUnprovenMarked(old)));
+        expect(kept(now)).toEqual(kept(format < 8 ? withUnprovenMarked(old) : old));
       }
       expect(await workloads()).toEqual(before);
       expect(await controller.metrics()).not.toMatch(/^convoy_(?:unexpected_errors|hooks)_total/m);
@@ -249,7 +254,7 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
         expect(status?.hooks).toMatchObject([{ uid, state: 'Succeeded' }]);
       });
 
-    if (format >= 6)
+    if (format === 6 || format === 7)
       test('removed Releases and Secrets wait as before, and leave their data when a user ends that', async () => {
         const waiting = async (name: string) =>
           (await releases.sync('upgraded', name)).status?.unpruned?.objects.map(({ object }) => object);
@@ -324,8 +329,10 @@ describe.each<Format>(sized({ short: [7], long: [1, 2, 3, 4, 5, 6] }))(
           .filter((name) => !name.startsWith('configmap/source'));
       // The Secrets of a set are left to the garbage collector. Claims stay, and so do the passwords beside them.
       const passwords = [
-        ...(format >= 7 ? ['secret/key'] : []),
-        ...(format >= 6 ? ['secret/login', 'secret/of-child', 'secret/stored'] : []),
+        ...(format === 7 ? ['secret/key'] : []),
+        ...(format === 6 || format === 7 ? ['secret/of-child'] : []),
+        ...(format >= 6 ? ['secret/login', 'secret/stored'] : []),
+        ...(format >= 8 ? ['secret/dropping'] : []),
       ].sort();
       await expect.poll(left).toEqual(['configmap/kube-root-ca.crt', ...passwords]);
     });
