@@ -99,6 +99,9 @@ function failureId(
   const { renderRef = '', failure } = lastAttempted ?? {};
   // The last message has said that the version before runs again.
   if (rollout?.state === 'RolledBack' && state === 'Degraded') return `${renderRef} and the one before`;
+  // The last message may have been about the outage alone.
+  if (rollout?.state === 'RolledBack' && reason === 'SourceFailed')
+    return `${renderRef} back ${source?.revision ?? ''}`;
   const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
   return hasNoRender ? `${renderRef} ${failure.stage} ${source?.revision ?? ''}` : renderRef;
 }

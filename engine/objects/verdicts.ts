@@ -9,6 +9,11 @@ export function isRolledBack({ spec, status = {} }: Release): boolean {
   );
 }
 
+/** Whether an automatic rollback has applied all of the last healthy render. */
+export function hasGoneBack({ spec, status = {} }: Release): boolean {
+  return spec.pin === undefined && status.rollout?.state === 'RolledBack';
+}
+
 /** Whether a rollback has applied all objects of the last healthy render. */
 export function runsLastHealthy({ conditions }: ReleaseStatus = {}): boolean {
   return conditions?.find(({ type }) => type === 'Applied')?.reason === 'RolledBack';
