@@ -55,15 +55,16 @@ export async function afterRestore(
   // The hooks of another version run anyway.
   const isSkipped = current.rendered.renderRef === lastSuccessful?.renderRef;
   const runs = done.hooks?.hooks.filter(({ object }) => object !== undefined) ?? [];
-  const isAhead = runs.some(({ state }) => state === 'Pending' || state === 'Running');
+  // What is lacking is known only when the hooks have ended. Until then, a sync request that replaces them needs the list.
+  if (runs.some(({ state }) => state === 'Pending' || state === 'Running')) return {};
   const lastRunMs = Math.max(
     ...[lastSuccessful?.at, ...runs.map((one) => one.startedAt)].map((at) => Date.parse(at ?? '') || 0),
   );
   const mayFill = isSkipped && hooks.some(({ object }) => isWork(keyOf(object)));
   const [missing, unfilled, ofInstall] = await Promise.all([
-    those(isSkipped && !isAhead ? lasting : [], (live) => live === undefined),
+    those(isSkipped ? lasting : [], (live) => live === undefined),
     those(
-      mayFill && !isAhead ? objects.filter(isWebhookConfiguration) : [],
+      mayFill ? objects.filter(isWebhookConfiguration) : [],
       (live) =>
         live !== undefined &&
         Date.parse(live.metadata.creationTimestamp ?? '') > lastRunMs &&
@@ -77,8 +78,6 @@ export async function afterRestore(
   const lacking = Object.entries({ missing, unfilled, ofInstall }).filter(([, some]) => some.length > 0);
   const isApplied = done.applied !== undefined && done.stop === undefined;
   if (lacking.length === 0 && isApplied) return { afterRestore: undefined };
-  // A request that is running the hooks still needs the list.
-  if (isAhead) return {};
   const found = lacking.length === 0 ? NOTHING_LACKS_YET : Object.fromEntries(lacking);
   return { afterRestore: found, requeueAt: services.now().getTime() + AGAIN_MS };
 }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { KubeObject } from '../../../../api/object.ts';
 import type { ReleaseSpec } from '../../../../api/release.ts';
+import { waitsForHealth } from '../../../../engine/hooks/sync.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
 import { orphan } from '../../../helm/losses.ts';
 import { createChart, hookJob, hookObject, setRound } from '../../../sources/chart.ts';
@@ -11,7 +12,7 @@ import { commandsIn, readPage } from '../../../support/pages.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
-import { Releases, useReleases } from '../fixture.ts';
+import { condition, Releases, resultOfSync, useReleases } from '../fixture.ts';
 import { claimOf } from '../../../support/wavedObjects.ts';
 
 const releases = useReleases();
@@ -304,6 +305,30 @@ test('After a restore that lacks what hooks had made, the Release is not ready u
     expect.anything(),
     password,
   ]);
+});
+
+test('After a restore, a second sync request does not drop the hook that waits for health', async () => {
+  await createChart(releases, chartOf(WEB, SECRET, RULES), { healthAssessment: {} });
+  await releases.ready('Applied');
+  const backup = await backUp();
+  await loseNamespace();
+  await restore(cluster, without(backup, 'rules'));
+  await releases.ready('HooksNeeded');
+  await kubectl(
+    'patch deployment web -p {"spec":{"template":{"metadata":{"annotations":{"convoy.kumodo.io/test-fail":"unready"}}}}}',
+  );
+  await releases.until((release) => condition(release, 'Healthy')?.status !== 'True');
+  await releases.requestSync('first');
+  const waiting = await releases.until(({ status }) => status?.hooks?.some(waitsForHealth) === true);
+  await releases.requestSync('second');
+  await releases.until(
+    (release) =>
+      resultOfSync(release, 'second') !== undefined || release.status?.hookSync?.request === 'second',
+  );
+  await kubectl('patch deployment web -p {"spec":{"template":{"metadata":{"annotations":null}}}}');
+  expect((await releases.ready('Applied')).status?.afterRestore).toBeUndefined();
+  expect(await releases.find('configmaps/rules')).toBeDefined();
+  expect(readyMessage(waiting)).toContain('waits until all objects are healthy');
 });
 
 test('After a restore, an object is missed that only the install has made', LONG_ONLY, async () => {
