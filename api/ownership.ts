@@ -22,6 +22,11 @@ export function shortened(name: string, maxLength: number): string {
   return `${name.slice(0, maxLength - HASH_DIGITS - 1)}-${hash}`;
 }
 
+/** Whether a label value may stand for a longer name. */
+export function mayBeShortened(value: string): boolean {
+  return value.length === MAX_LABEL;
+}
+
 /** The Lease that a command with `--local` holds while it works on a Release. */
 export function commandLeaseOf({ metadata }: { metadata: ObjectMeta }): { namespace: string; name: string } {
   return { namespace: metadata.namespace ?? '', name: shortened(`convoy-release-${metadata.name}`, 253) };

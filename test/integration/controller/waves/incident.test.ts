@@ -31,15 +31,30 @@ test.each([
   },
 );
 
-test('A suspended Release that has lost its inventory keeps its objects', LONG_ONLY, async () => {
-  const source = { inline: sourceOf(claimOf('data')) };
-  await releases.create({ source });
-  await releases.ready('Applied');
-  await releases.suspend();
-  const [shard] = await releases.inventory();
-  const named = ['releaseinventory', shard?.metadata.name ?? '', '-n', releases.namespace];
-  await releases.cluster.kubectl('patch', ...named, '--type=merge', '-p', '{"metadata":{"finalizers":null}}');
-  await releases.cluster.kubectl('delete', ...named);
-  await releases.create({ source }, { name: 'other' });
-  expect(condition(await releases.ready('OwnershipConflict', 'other'), 'Ready')?.message).toContain('app');
-});
+test.for([
+  ['short', 'app'],
+  ['long', `app-${'n'.repeat(70)}`],
+])(
+  'A suspended Release with a %s name that has lost its inventory keeps its objects',
+  LONG_ONLY,
+  async ([, name]) => {
+    const source = { inline: sourceOf(claimOf('data')) };
+    await releases.create({ source }, { name });
+    await releases.ready('Applied', name);
+    await releases.suspend(name);
+    const [shard] = await releases.inventory();
+    const named = ['releaseinventory', shard?.metadata.name ?? '', '-n', releases.namespace];
+    await releases.cluster.kubectl(
+      'patch',
+      ...named,
+      '--type=merge',
+      '-p',
+      '{"metadata":{"finalizers":null}}',
+    );
+    await releases.cluster.kubectl('delete', ...named);
+    await releases.create({ source }, { name: 'other' });
+    const other = await releases.until((one) => condition(one, 'Applied') !== undefined, 'other');
+    expect(condition(other, 'Applied')?.reason).toBe('OwnershipConflict');
+    expect(condition(other, 'Ready')?.message).toContain(name);
+  },
+);
