@@ -1,10 +1,11 @@
+import { hash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { keyOf, keyString, type KubeObject } from '../api/object.ts';
 import type { KubeClient } from './client.ts';
 import { Budget } from '../runtime/queue/budget.ts';
 import { builtIn } from './resource.ts';
 import { microTime } from '../runtime/time/clock.ts';
-import { unlessGone } from './transport/errors.ts';
+import { isAlreadyExists, unlessGone } from './transport/errors.ts';
 
 const EVENTS = builtIn('events.k8s.io', 'Event', 'events');
 
@@ -124,6 +125,9 @@ const SERIES_UPDATE_MS = 30_000;
 
 const MAX_SERIES = 4096;
 
+/** How long a caller waits for an event: slow events must not hold back a status. */
+const WRITE_ONCE_MS = 5000;
+
 /**
  * Writes events.k8s.io/v1 Events in the background, one at a time and in order. Repeated events increase the
  * count of the same Event. Never throws into the caller, because losing an event must not fail a reconcile.
@@ -151,6 +155,22 @@ export class EventRecorder {
     const known = this.#series.get(key);
     if (known !== undefined && now - known.last < SERIES_ENDS_MS) this.#increaseCount(known, now);
     else this.#startSeries(key, input, now);
+  }
+
+  /**
+   * Writes an event ahead of the queue, and resolves when it is written or has failed. Its name follows from its content, so a
+   * program that starts again does not repeat it.
+   * @param occasion distinguishes events that have the same text
+   */
+  async writeOnce(input: EventInput, occasion: string): Promise<void> {
+    const { client, reporter, now, onError } = this.#options;
+    const unique = hash('sha256', seriesKey(input) + occasion).slice(0, 16);
+    const signal = AbortSignal.any([this.#closed.signal, AbortSignal.timeout(WRITE_ONCE_MS)]);
+    try {
+      await client.create(EVENTS, eventBody(input, reporter, new Date(now()), unique), { signal });
+    } catch (error) {
+      if (!isAlreadyExists(error)) onError(error, input);
+    }
   }
 
   /** Resolves when all recorded events, including counts, have been written or have failed. */
