@@ -33,7 +33,11 @@ const OF_TLS: readonly (readonly [RegExp, string])[] = [
     CLIENT_CERTIFICATE,
   ],
   [
-    // The words of git depend on the call that meets the closed connection, so every end without an HTTP status counts.
+    /unable to access '.*': .*(?:too slow|timed out|timeout)/i,
+    'the server is too slow, or does not answer: check its load and the network',
+  ],
+  [
+    // The words of git depend on the call that meets the closed connection, so every other end without an HTTP status counts.
     /unable to access '.*': (?!.*(?:returned error|certificate))|alert handshake failure|closed by the other side|connection reset|closed while sending/i,
     `check the URL and the network; if the server asks for it, ${CLIENT_CERTIFICATE}`,
   ],

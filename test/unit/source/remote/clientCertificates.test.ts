@@ -148,3 +148,13 @@ test('The key does not stay on the disk after git has used it', async () => {
   const left = await Promise.all((await readdir(folder)).map((name) => readFile(join(folder, name), 'utf8')));
   expect(left.join()).not.toContain('PRIVATE KEY');
 });
+
+test.each([
+  'Operation too slow. Less than 1000 bytes/sec transferred the last 20 seconds',
+  'SSL connection timeout',
+  'Connection timed out after 300001 milliseconds',
+])('A Git server that is only slow ("%s") is not said to want a certificate', (reported) => {
+  expect(tlsRemedy(`fatal: unable to access 'https://git.example/a/': ${reported}\n`)).toMatch(
+    /^the server is too slow(?!.*certificate)/,
+  );
+});
