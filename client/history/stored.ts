@@ -9,6 +9,7 @@ import {
 import { type FoundChunk, listChunks, readRender } from '../../apply/stored/renderSecrets.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
+import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from '../base/problem.ts';
 import type { Pair } from '../compare/mask.ts';
@@ -166,12 +167,25 @@ export class StoredRenders {
         why: [`the controller stores renders in ${store}, which the plugin cannot read`],
         hints: [`use a client for that registry to find the render`],
       });
+    const { namespace = '' } = this.#release.metadata;
+    const isInSecrets = store === 'secrets' || this.held.length > 0;
+    // spec.historyLimit deletes only the renders that the status no longer names.
+    if (isInSecrets && rendersToKeep(this.#release, this.#release.status ?? {}).has(named.renderRef))
+      return new CliProblem(what, {
+        why: [
+          'a quota of Secrets has left no room for it, a policy has rejected it, or its Secrets were deleted',
+          `stored renders: ${this.held.join(', ') || 'none'}`,
+        ],
+        hints: [
+          `to keep more versions, raise the quota: kubectl -n ${namespace} get resourcequota`,
+          historyHint(this.#release),
+        ],
+      });
     if (this.held.length > 0)
       return new CliProblem(what, {
         why: [`stored renders: ${this.held.join(', ')}. Older ones are deleted (spec.historyLimit)`],
         hints: [historyHint(this.#release)],
       });
-    const { namespace = '' } = this.#release.metadata;
     return new CliProblem(what, {
       why: [
         `there are no renders in the Secrets of namespace ${namespace}: the controller stores them elsewhere ` +

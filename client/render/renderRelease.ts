@@ -1,6 +1,7 @@
 import { type KubeObject, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { KnownResults } from '../../engine/render/known.ts';
+import { isAboutReleaseName } from '../../engine/render/releaseName.ts';
 import { fetchValues, fetchVariables } from '../../source/read/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import {
@@ -181,8 +182,10 @@ function rendered(job: RenderJob, known: KnownResults | undefined): RenderResult
 }
 
 function cannotRender(message: string): CliProblem {
+  const why = message.split('\n');
+  if (isAboutReleaseName(message)) return new CliProblem('the chart cannot be rendered', { why });
   return new CliProblem('the source cannot be rendered', {
-    why: message.split('\n'),
+    why,
     hints: isAboutOwnKeys(message)
       ? ['this is about your key: the controller uses the one in the Secret of the Release']
       : ['correct the source: a sync would fail with RenderFailed and leave everything as it is'],

@@ -1,4 +1,5 @@
 import type { HelmRecord } from '../../engine/chart/helmRecord.ts';
+import { MAX_RELEASE_NAME } from '../../engine/render/releaseName.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
@@ -32,6 +33,8 @@ export async function latestRecord(
   client: KubeClient,
   release: { name: string; namespace: string },
 ): Promise<Found | undefined> {
+  // helm makes no release with such a name, and a label selector may not hold it.
+  if (release.name.length > MAX_RELEASE_NAME) return undefined;
   const ends = await Promise.allSettled([SECRETS, CONFIG_MAPS].map((one) => latestIn(client, one, release)));
   const [found] = ends.flatMap((end) => (end.status === 'fulfilled' ? (end.value ?? []) : []));
   for (const end of ends)

@@ -5,6 +5,7 @@ import type { PackedRender } from '../../api/storedRender.ts';
 import { flagsOf } from '../../engine/chart/assignments.ts';
 import { jsonAsYaml } from '../../engine/objects/canonical.ts';
 import { isReplaced } from '../../engine/render/chartValues.ts';
+import { releaseNameOf } from '../../engine/render/releaseName.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { BuiltChart } from '../chart/build.ts';
@@ -66,7 +67,7 @@ export async function build(
   const assignments = flagsOf(helm);
   const input = {
     ...(assignments.length > 0 && { assignments }),
-    releaseName: helm.releaseName ?? metadata.name,
+    releaseName: releaseNameOf({ metadata, spec }),
     namespace: spec.targetNamespace ?? metadata.namespace ?? '',
     values: helm.values === undefined ? values.texts : [...values.texts, jsonAsYaml(helm.values)],
     valueNames: [...values.names, 'spec.content.helm.values'],
