@@ -6,6 +6,7 @@ import type { Foreign, Imported } from '../../engine/import/imported.ts';
 import { Problems } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
+import { withoutNulls } from '../../engine/render/nulls.ts';
 import { unfold } from '../../engine/render/toObjects.ts';
 import { parseKustomizeParts } from '../../engine/yaml/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
@@ -28,7 +29,8 @@ export function objectsIn(files: readonly TextFile[], unreadable: Imported[] = [
         if (!('problem' in part))
           return part.documents
             .flatMap(({ value }) => [...unfold(value, path, new Problems(), 0)].map(({ object }) => object))
-            .filter(isForeign);
+            .filter(isForeign)
+            .map(withoutNulls);
         const [, kind] = /^kind: *(Application(?:Set)?|Kustomization|HelmRelease)\s*$/m.exec(part.text) ?? [];
         const why = `it cannot be read: ${part.problem.what}: ${part.problem.remedy}; if it is a template, import the output of \`kubectl convoy render\``;
         if (kind !== undefined && MAY_BE_FOREIGN.test(part.text))
@@ -67,14 +69,14 @@ function isForeign(value: unknown): value is KubeObject {
     !isMap(value['metadata'])
   )
     return false;
-  const { name, namespace = '', labels } = value['metadata'];
+  const { name, namespace, labels } = value['metadata'];
   const isPart = isMap(labels) && ['flux', 'argocd'].includes(labels['app.kubernetes.io/part-of'] as string);
   return (
     (MAY_BE_FOREIGN.test(value['apiVersion']) ||
       ['ConfigMap', 'Secret', 'ServiceAccount'].includes(value['kind']) ||
       isPart) &&
     typeof name === 'string' &&
-    typeof namespace === 'string'
+    typeof (namespace ?? '') === 'string'
   );
 }
 

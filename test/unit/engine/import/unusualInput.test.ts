@@ -135,3 +135,21 @@ test.each([
   );
   expect((await Promise.all(releases.map((release) => validate(release)))).flat()).toHaveLength(count);
 });
+
+test('An application with an empty `namespace:` is imported like one without it', () => {
+  const given = { ...application({}), metadata: { name: 'a', namespace: null } };
+  expect(imported([given]).map(({ release }) => release)).toEqual([imported([application({})])[0]?.release]);
+});
+
+test('The Secret of a cluster may have an empty `annotations:`', () => {
+  const labels = { 'argocd.argoproj.io/secret-type': 'cluster' };
+  const secret = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'eu', namespace: 'argocd', labels, annotations: null },
+    stringData: { server: 'https://eu.example' },
+  };
+  const template = { metadata: { name: '{{name}}' }, spec: application({}).spec };
+  const set = { ...HEAD, kind: 'ApplicationSet', spec: { generators: [{ clusters: {} }], template } };
+  expect(imported([secret, set]).map(({ made }) => made?.kind)).toEqual(['Cluster', 'ReleaseSet']);
+});
