@@ -2,6 +2,7 @@ import { keyString, type KubeObject } from '../../api/object.ts';
 import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { restartMarkOf, restartText, settingNames } from '../../engine/plan/restarts.ts';
+import { objectsOfStored } from '../../engine/render/storedObjects.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { findRestarts, type Restarts } from '../send/restarts.ts';
 import { type FoundChunk, listChunks, readRender } from '../stored/renderSecrets.ts';
@@ -16,8 +17,7 @@ export async function previewRestarts(
   let listing: Promise<FoundChunk[]> | undefined;
   const load = async (renderRef: string): Promise<KubeObject[]> => {
     const chunks = await (listing ??= listChunks(home, release));
-    const { text } = await readRender(home, release, { renderRef, chunks }, unpackRender);
-    return JSON.parse(text) as KubeObject[];
+    return objectsOfStored(await readRender(home, release, { renderRef, chunks }, unpackRender));
   };
   return await findRestarts(plan, {
     release,

@@ -17,7 +17,7 @@ import type { Pod } from '../../engine/pods/podStatus.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../base/problem.ts';
-import { objectsOf, StoredRenders, tellingOf, toldObject } from '../history/stored.ts';
+import { StoredRenders, tellingOf, toldObject } from '../history/stored.ts';
 import { dataText } from '../lines/data.ts';
 import { hidingFor } from '../pods/hiding.ts';
 import { readInventory } from '../session/inventory.ts';
@@ -27,6 +27,7 @@ import { maySeeVersions } from './identity.ts';
 import type { ActionResult, Events } from './protocol.ts';
 import { Secrecy } from '../compare/secrecy.ts';
 import { hookKey } from '../../engine/hooks/chartHook.ts';
+import { objectsOfStored } from '../../engine/render/storedObjects.ts';
 import { findLive } from '../../kube/find.ts';
 
 const PODS_WITH_EVENTS = 5;
@@ -72,7 +73,7 @@ async function withoutSecrets(
   );
   const renders = await pMap(applied, (renderRef) => store.read({ renderRef, number: undefined }));
   const secrecy = secrecyFor(...renders);
-  const versions = renders.flatMap((one) => byKey(objectsOf(one)).get(keyString(keyOf(object))) ?? []);
+  const versions = renders.flatMap((one) => byKey(objectsOfStored(one)).get(keyString(keyOf(object))) ?? []);
   const isOthers =
     versions.length > 0 &&
     versions.every((one) => sameJson(toldObject(one, secrecy), toldObject(one, secrecy, { isOthers: true })));

@@ -4,17 +4,11 @@ import { type ImageChange, imageChanges } from '../../engine/objects/images.ts';
 import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollout/versions.ts';
 import { CliProblem } from '../base/problem.ts';
 import type { Session } from '../session/session.ts';
-import {
-  diffOfRenders,
-  objectsOf,
-  type RenderedDiff,
-  StoredRenders,
-  type Telling,
-  tellingOf,
-} from './stored.ts';
+import { diffOfRenders, type RenderedDiff, StoredRenders, type Telling, tellingOf } from './stored.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
 import { planOf } from '../../engine/plan/plan.ts';
 import { followsSettings, SettingChanges } from '../../engine/plan/restarts.ts';
+import { objectsOfStored } from '../../engine/render/storedObjects.ts';
 import type { Secrecy } from '../compare/secrecy.ts';
 
 export interface ChangedObject {
@@ -86,7 +80,7 @@ function comparer(
       const [store, { secrecyFor }] = await (opened ??= open());
       const is = await read(store, after);
       const was = before === undefined ? [] : [await read(store, before)];
-      const [old, now, secrecy] = [was.flatMap(objectsOf), objectsOf(is), secrecyFor(...was, is)];
+      const [old, now, secrecy] = [was.flatMap(objectsOfStored), objectsOfStored(is), secrecyFor(...was, is)];
       const restarts = restartsBetween(
         before?.number === 0 && before.outcome === 'Applied' ? [] : old,
         now,

@@ -4,7 +4,6 @@ import type { Session } from '../session/session.ts';
 import {
   diffOfRenders,
   type Named,
-  objectsOf,
   type Reference,
   type RenderedDiff,
   resolveReference,
@@ -15,6 +14,7 @@ import {
 import type { Release } from '../../api/release.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { objectsOfStored } from '../../engine/render/storedObjects.ts';
 import { CliProblem } from '../base/problem.ts';
 import { homeOf, renderRelease } from '../render/renderRelease.ts';
 
@@ -50,7 +50,12 @@ export async function compareRenders(
     await (isUnstored ? fromSource(session, release, after) : store.read(after)),
   ];
   const { secrecyFor, notes } = await tellingOf(session, release);
-  return { before, after, objects: diffOfRenders(objectsOf(was), objectsOf(is), secrecyFor(was, is)), notes };
+  return {
+    before,
+    after,
+    objects: diffOfRenders(objectsOfStored(was), objectsOfStored(is), secrecyFor(was, is)),
+    notes,
+  };
 }
 
 /** A version that waits, or that has failed before its first object, is in no store. */
@@ -75,5 +80,5 @@ export async function readRender(session: Session, name: string, reference: Refe
   const stored = await store.read(named);
   const { secrecyFor, notes } = await tellingOf(session, release);
   const secrecy = secrecyFor(stored);
-  return { named, objects: objectsOf(stored).map((object) => toldObject(object, secrecy)), notes };
+  return { named, objects: objectsOfStored(stored).map((object) => toldObject(object, secrecy)), notes };
 }

@@ -236,11 +236,6 @@ export async function tellingOf(session: Session, release: Release): Promise<Tel
   };
 }
 
-/** Parses the canonical JSON of a stored render. */
-export function objectsOf({ text }: StoredRender): KubeObject[] {
-  return JSON.parse(text) as KubeObject[];
-}
-
 /**
  * Hides secret values in an object. If everything is secret, only its kind and name remain.
  * @param isOthers the fields that the source lacks are those of the API server and of others, and not of an earlier render

@@ -3,6 +3,7 @@ import { textOf } from '../../engine/chart/chart.ts';
 import { merge, merged } from '../../engine/chart/helmRecord.ts';
 import { leavesBelow, reachesSecretIn } from '../../engine/chart/secretAssignments.ts';
 import { secretsIn, withValuesAt } from '../../engine/import/secrets.ts';
+import { objectsOfStored } from '../../engine/render/storedObjects.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import {
   type GivenValues,
@@ -16,7 +17,7 @@ import { filesOf } from '../../source/read/unpack.ts';
 import { CliProblem } from '../base/problem.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
-import { nameOf, objectsOf, type Reference, resolveReference, StoredRenders } from './stored.ts';
+import { nameOf, type Reference, resolveReference, StoredRenders } from './stored.ts';
 
 /** The values that a version was given, without those of the chart, and with secret ones hidden. @throws CliProblem, SourceError */
 export async function readValues(
@@ -47,7 +48,7 @@ export async function readValues(
     ...flagsOf(helm),
     ...from.flags.map(({ flag }) => flag),
   ]);
-  const reachesSecret = reachesSecretIn(objectsOf(await store.read(named)));
+  const reachesSecret = reachesSecretIn(objectsOfStored(await store.read(named)));
   const ofSecrets = leavesBelow(values).filter(
     ([, value]) => from.hidden.includes(String(value)) || reachesSecret(String(value)),
   );

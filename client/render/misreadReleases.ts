@@ -1,6 +1,5 @@
 // Finds the Releases for which an earlier version of Convoy has applied a kustomization as raw files, or a delete hook as an ordinary object.
 import pMap from 'p-map';
-import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { listChunks, readRender } from '../../apply/stored/renderSecrets.ts';
@@ -25,6 +24,7 @@ import { withDownloads } from './fetchContent.ts';
 import type { Session } from '../session/session.ts';
 import type { TurningRed } from '../session/turningRed.ts';
 import { isEarlier } from '../../engine/migrate/door.ts';
+import { objectsOfStored } from '../../engine/render/storedObjects.ts';
 
 const AT_ONCE = 8;
 
@@ -80,8 +80,7 @@ async function kustomizationsOf(
 async function hooksOf({ client }: Session, release: Release, renderRef: string): Promise<string[]> {
   if (isOfArgo(release.spec) || contentTypeOf(release.spec, release.status) === 'helm') return [];
   const chunks = await listChunks(client, release);
-  const { text } = await readRender(client, release, { renderRef, chunks }, unpackRender);
-  return (JSON.parse(text) as KubeObject[])
+  return objectsOfStored(await readRender(client, release, { renderRef, chunks }, unpackRender))
     .flatMap((object) => misplacedHook(object) ?? [])
     .map(({ what, remedy }) => `${what}: ${remedy}`);
 }

@@ -3,11 +3,12 @@ import type { Release } from '../../api/release.ts';
 import { isPointer } from '../../api/allowedDrift.ts';
 import { closest } from '../../api/text.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
-import { objectsOf, StoredRenders } from '../../client/history/stored.ts';
+import { StoredRenders } from '../../client/history/stored.ts';
 import type { Session } from '../../client/session/session.ts';
 import { runningRender } from '../../client/state/waveStates.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
 import { keysOf, escapedKey } from '../../engine/objects/pointer.ts';
+import { objectsOfStored } from '../../engine/render/storedObjects.ts';
 
 /** Also accepts `spec.replicas` and `.spec.containers[0].image`, as other commands of kubectl write them. */
 export function pointerOf(path: string): string {
@@ -43,7 +44,7 @@ export async function checkPaths(
     if (error instanceof CliProblem) return error.message;
     throw error;
   }
-  const manifest = objectsOf(stored).find((object) => keyString(keyOf(object)) === keyString(key));
+  const manifest = objectsOfStored(stored).find((object) => keyString(keyOf(object)) === keyString(key));
   const wrong = paths.find((path) => !has(manifest, keysOf(path)));
   if (manifest === undefined || wrong === undefined) return undefined;
   const known = pointersIn(manifest, '');
