@@ -8,8 +8,13 @@ export interface RandomText {
 export const PEM = /-----BEGIN [A-Z ]{1,40}-----[A-Za-z0-9+/=\s]*-----END [A-Z ]{1,40}-----/;
 export const BCRYPT = /\$2[aby]\$\d\d\$[./A-Za-z0-9]{53}/;
 
-/** A block of PEM, a hash, a word with the padding of base64, or one other character. */
-const TOKEN = new RegExp(`${PEM.source}|${BCRYPT.source}|[A-Za-z0-9]+(?:==?(?=$|[\\s"',;]))?|[^]`, 'g');
+const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
+
+/** A block of PEM, a hash, a UUID, a word with the padding of base64, or one other character. */
+const TOKEN = new RegExp(
+  `${PEM.source}|${BCRYPT.source}|${UUID.source}|[A-Za-z0-9]+(?:==?(?=$|[\\s"',;]))?|[^]`,
+  'g',
+);
 const WORD = /[A-Za-z0-9]/;
 
 /** Finds the random parts of a text by what a second render has made of it. @returns undefined if they cannot be told from the rest */
@@ -47,7 +52,12 @@ function linesOf(text: string): string[][] {
   return lines;
 }
 
-function compared(own: string[], other: string[]): { token: string; isFixed: boolean }[] | undefined {
+interface Compared {
+  token: string;
+  isFixed: boolean;
+}
+
+function compared(own: string[], other: string[]): Compared[] | undefined {
   let start = 0;
   while (start < own.length && own[start] === other[start]) start++;
   let end = 0;
@@ -56,16 +66,42 @@ function compared(own: string[], other: string[]): { token: string; isFixed: boo
     string[],
     string[],
   ];
+  // Two values in base64 often have the same signs, but at other offsets.
+  const isShifted = (token: string, at: number): boolean =>
+    token.length !== beside[at]?.length && /^[+/]$/.test(middle[at + 1] ?? '');
   const isAligned =
-    middle.length === beside.length && middle.every((token, at) => token === beside[at] || WORD.test(token));
+    middle.length === beside.length &&
+    middle.every((token, at) => token === beside[at] || (WORD.test(token) && !isShifted(token, at)));
   if (isAligned) return own.map((token, at) => ({ token, isFixed: token === other[at] }));
-  // The value has signs of its own, so it must not have a word in common, and may begin or end alike by chance.
+  // The value has signs of its own, so a word in common lies between two values. It may begin or end alike by chance.
   const words = new Set(beside.filter(isLong));
-  if (middle.some((token) => words.has(token))) return undefined;
+  if (middle.some((token) => words.has(token)))
+    return own.join('').length === other.join('').length ? comparedByOffset(own, other.join('')) : undefined;
   const isAround = (at: number): boolean => at < start || at >= own.length - end;
   const isAll =
     start + end < 3 && !own.some((token, at) => isAround(at) && (isLong(token) || token === '\n'));
   return own.map((token, at) => ({ token, isFixed: !isAll && isAround(at) }));
+}
+
+/**
+ * For a line with several values that have signs of their own. Text is fixed if both renders have it at the same offset, unless it is so
+ * short that this may be chance.
+ */
+function comparedByOffset(own: string[], other: string): Compared[] {
+  const runs: Compared[] = [];
+  let offset = 0;
+  for (const token of own) {
+    const isFixed = other.startsWith(token, offset);
+    const last = runs.at(-1);
+    if (last?.isFixed === isFixed) last.token += token;
+    else runs.push({ token, isFixed });
+    offset += token.length;
+  }
+  const isAround = (at: number): boolean => at === 0 || at === runs.length - 1;
+  return runs.map(({ token, isFixed }, at) => ({
+    token,
+    isFixed: isFixed && (isLong(token) || isAround(at)),
+  }));
 }
 
 function isLong(token: string): boolean {
