@@ -56,7 +56,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
  */
 export function rejectHelmForms(flags: Readonly<Record<string, unknown>>, words: readonly string[]): void {
   const given = Object.keys(flags).filter((flag) => Object.hasOwn(INSTEAD, flag));
-  const hasChart = words.length > 1;
+  const hasChart = words.slice(1).some((word) => !/^secrets?\//i.test(word));
   if (given.length === 0 && !hasChart) return;
   const written = (flag: string): string =>
     flag === 'selector' ? '-l' : flag.length === 1 ? `-${flag}` : `--${flag}`;

@@ -1,11 +1,9 @@
 import { keyString, type KubeObject } from '../../api/object.ts';
-import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { restartMarkOf, restartText, settingNames } from '../../engine/plan/restarts.ts';
-import { objectsOfStored } from '../../engine/render/storedObjects.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { findRestarts, type Restarts } from '../send/restarts.ts';
-import { type FoundChunk, listChunks, readRender } from '../stored/renderSecrets.ts';
+import { storedObjectsOf } from '../stored/storedObjects.ts';
 import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
 
 /** Decides as the controller does, from the renders in the Secrets of the Release. */
@@ -14,11 +12,6 @@ export async function previewRestarts(
   plan: Plan,
   readLive: (workload: PlannedObject) => Promise<KubeObject | undefined>,
 ): Promise<Restarts> {
-  let listing: Promise<FoundChunk[]> | undefined;
-  const load = async (renderRef: string): Promise<KubeObject[]> => {
-    const chunks = await (listing ??= listChunks(home, release));
-    return objectsOfStored(await readRender(home, release, { renderRef, chunks }, unpackRender));
-  };
   return await findRestarts(plan, {
     release,
     inventory,
@@ -27,7 +20,7 @@ export async function previewRestarts(
       const live = await readLive(workload).catch(unless(isForbidden));
       return live && restartMarkOf(live);
     },
-    load: (ref) => load(ref).catch(unless(isForbidden, (error) => error instanceof RenderUnreadable)),
+    load: storedObjectsOf(home, release),
   });
 }
 

@@ -16,6 +16,8 @@ export interface RestartScope {
   inventory: Inventory | undefined;
   /** The mark of the live workload. */
   markOf: (workload: PlannedObject) => Promise<string | undefined> | string | undefined;
+  /** A version is being applied. At rest, no pod is replaced on a suspicion. */
+  isUnderWay?: boolean;
   /** The objects of a stored render; undefined if it cannot be read. */
   load: (renderRef: string) => Promise<readonly KubeObject[] | undefined>;
 }
@@ -62,8 +64,12 @@ export async function findRestarts(plan: Plan, scope: RestartScope): Promise<Res
       .filter((ref) => ref !== renderRef);
     const read = await Promise.all(earlier.map((ref) => loaded.getOrInsertComputed(ref, scope.load)));
     const renders = read.filter((render) => render !== undefined);
-    if (renders.length === 0 && earlier.length > 0) unknown.push({ workload: key, settings });
-    const causes = changes.causesFor(object, renders);
+    // The mark proves that a version has given the pods other settings, even if its render is gone.
+    const hasLostSettings =
+      scope.isUnderWay === true && marked !== undefined && earlier[0] === marked && read[0] === undefined;
+    if (renders.length === 0 && earlier.length > 0 && !hasLostSettings)
+      unknown.push({ workload: key, settings });
+    const causes = hasLostSettings ? settings : changes.causesFor(object, renders);
     if (causes.length > 0) due.set(planned, { ...planned, restart: { mark, causes } });
   };
   await pMap(workloads, look, { concurrency: CONCURRENCY });

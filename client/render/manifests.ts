@@ -1,6 +1,9 @@
+import { randomUUID } from 'node:crypto';
 import type { Release } from '../../api/release.ts';
+import type { Rerender } from '../../api/syncRequest.ts';
 import { OUTPUT_SECRET_TYPE, unpackRender } from '../../api/storedRender.ts';
 import { listChunks, readRender } from '../../apply/stored/renderSecrets.ts';
+import { storedObjectsOf } from '../../apply/stored/storedObjects.ts';
 import { maskerOf } from '../../engine/render/chartValues.ts';
 import type { SourceArchive, SourceFile, TextFile } from '../../engine/source/files.ts';
 import type { FetchedVariables } from '../../engine/source/variables.ts';
@@ -24,11 +27,16 @@ export interface Content {
   inputs?: Record<string, string>;
 }
 
-export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide' | 'repeatable' | 'overwritten'> {
+export interface ContentInput extends Pick<
+  ChartContext,
+  'cluster' | 'hide' | 'repeatable' | 'overwritten' | 'isOfApply'
+> {
   /** Reads the stored outputs of charts. */
   home: KubeClient;
   variables: FetchedVariables;
   values: FetchedValues;
+  /** Renders as if a sync request had asked for this. */
+  rerender?: Rerender | undefined;
 }
 
 export interface Manifests {
@@ -54,8 +62,14 @@ export async function manifestsFor(
   input: ContentInput,
 ): Promise<Manifests> {
   const { runPipeline } = await import('./pipeline.ts');
-  const { home, variables, values, ...given } = input;
-  const context = { ...given, load: loaderOf(home, release), rerender: release.status?.chart?.rerender };
+  const { home, variables, values, rerender, ...given } = input;
+  const context = {
+    ...given,
+    load: loaderOf(home, release),
+    objectsOf: storedObjectsOf(home, release),
+    rerender: rerender === undefined ? release.status?.chart?.rerender : randomUUID(),
+    renews: rerender === true ? undefined : rerender,
+  };
   const made = await runPipeline(
     release,
     { files, archives, parts, values, variables: variables.values },

@@ -1,5 +1,6 @@
 import { type KubeObject, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import type { Rerender } from '../../api/syncRequest.ts';
 import type { KnownResults } from '../../engine/render/known.ts';
 import { isAboutReleaseName } from '../../engine/render/releaseName.ts';
 import { fetchValues, fetchVariables } from '../../source/read/read.ts';
@@ -43,6 +44,10 @@ export interface RenderPlace {
   target: Session | undefined;
   discovery: Discovery;
   known?: KnownResults;
+  /** Renders a chart as if a sync request had asked for this. */
+  rerender?: Rerender | undefined;
+  /** `apply` is checking a spec that the Release does not have yet. */
+  isOfApply?: boolean;
 }
 
 /** The place for a command that only connects to the cluster of the Release. */
@@ -81,7 +86,7 @@ export interface LiveRender {
  * @throws CliProblem if a sync could not read or render it; the errors of KubeClient
  */
 export async function renderRelease(
-  { session, target, discovery, known }: RenderPlace,
+  { session, target, discovery, known, rerender, isOfApply = false }: RenderPlace,
   release: Release,
   local?: LocalSource,
 ): Promise<LiveRender> {
@@ -102,7 +107,16 @@ export async function renderRelease(
       : undefined;
   const secrets = [...secretValues(variables), ...values.hidden];
   const hide = (found: readonly string[]): void => found.forEach((value) => secrets.push(value));
-  const input = { home: session.client, variables, values, cluster, hide, repeatable: known?.charts };
+  const input = {
+    home: session.client,
+    variables,
+    values,
+    cluster,
+    hide,
+    rerender,
+    isOfApply,
+    repeatable: known?.charts,
+  };
   const keys = local && release.spec.content?.decryption && ownKeys(release.spec.content);
   const jobOf = async (
     parts: readonly { texts: readonly TextFile[] }[],

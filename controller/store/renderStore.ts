@@ -4,6 +4,7 @@ import type { RenderOwner } from '../../apply/stored/renderSecrets.ts';
 /** Stores nothing (`--render-store none`), so rollbacks are not possible. */
 export const NO_STORE: RenderStore = {
   isOutside: false,
+  isOff: true,
   put: () => Promise.resolve(),
   get: (_, renderRef) =>
     Promise.reject(
@@ -23,6 +24,8 @@ export type Unpack<T> = (packed: PackedRender) => Promise<T>;
 export interface RenderStore {
   /** True if the store is outside the cluster, where renders are not garbage-collected with the Release. */
   readonly isOutside: boolean;
+  /** True for `--render-store none`. */
+  readonly isOff?: boolean;
   /**
    * Stores a render. Repeated and concurrent calls are safe, and repair a render that was stored incompletely.
    * @throws RenderTooLarge

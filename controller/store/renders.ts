@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import type { Release } from '../../api/release.ts';
-import { RenderUnreadable } from '../../api/storedRender.ts';
+import { type PackedRender, RenderUnreadable } from '../../api/storedRender.ts';
 import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import type { RenderOwner } from '../../apply/stored/renderSecrets.ts';
 import { versionZeroOf } from '../../engine/rollout/renders.ts';
@@ -35,6 +35,11 @@ export class Renders {
   readonly #refused = new LRUCache<string, string>({ ...MANY, ttl: REFUSED_MS });
   /** How often in a row no render could be stored, by UID of the Release. */
   readonly #failures = new LRUCache<string, number>(MANY);
+  /** The renders that the store has refused, by UID of the Release and digest. */
+  readonly #unstored = new LRUCache<string, PackedRender>({
+    maxSize: CACHE_CHARACTERS,
+    sizeCalculation: ({ packed }) => 1 + packed.length,
+  });
   readonly #loaded = new LRUCache<string, PreparedRender>({
     maxSize: CACHE_CHARACTERS,
     sizeCalculation: ({ bodies }) =>
@@ -48,6 +53,11 @@ export class Renders {
     this.#client = client;
     this.#renderer = renderer;
     this.#store = store;
+  }
+
+  /** False with `--render-store none`. */
+  get hasStore(): boolean {
+    return this.#store.isOff !== true;
   }
 
   /** The store, if it is outside of the cluster. */
@@ -81,10 +91,17 @@ export class Renders {
       await this.#storeOf(owner, renderRef).put(owner, { renderRef, packed });
       held.add(renderRef);
       this.#failures.delete(uid);
+      this.#unstored.delete(idOf(owner, renderRef));
     } catch (error) {
+      if (packed !== undefined) this.#unstored.set(idOf(owner, renderRef), { renderRef, packed });
       this.#failures.set(uid, (this.#failures.get(uid) ?? 0) + 1);
       throw error;
     }
+  }
+
+  /** A render that `keep` could not store, if this process still has it. */
+  unstored(owner: Owner, renderRef: string): PackedRender | undefined {
+    return this.#unstored.get(idOf(owner, renderRef));
   }
 
   /** Saves the list for a new Release. */

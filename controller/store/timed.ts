@@ -13,6 +13,7 @@ export function timed(store: RenderStore, observe: StoreTimer): RenderStore {
   };
   return {
     isOutside: store.isOutside,
+    isOff: store.isOff === true,
     put: (owner, render) => measure('put', store.put(owner, render)),
     get: (owner, renderRef, unpack) => measure('get', store.get(owner, renderRef, unpack)),
     held: (owner) => measure('held', store.held(owner)),

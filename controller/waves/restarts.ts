@@ -19,6 +19,7 @@ export async function withRestarts(
     release: { ...release, status: stored.release.status ?? {} },
     renderRef: rendered.renderRef,
     inventory,
+    isUnderWay: stored.release.status?.attempt !== undefined,
     markOf: ({ key }) => observed.get(key)?.restartMark,
     load: async (ref) =>
       (await services.renders.load(services.target, release, ref).catch(orUnknown))?.objects,

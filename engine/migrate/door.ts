@@ -12,6 +12,7 @@ import { FROM_1 } from './format1.ts';
 import { FROM_2 } from './format2.ts';
 import { FROM_6 } from './format6.ts';
 import { FROM_7, heldAsAWhole, type StoredChange, withOneName, pauseIn } from './format7.ts';
+import { withWaitingNamespaces } from './format8.ts';
 import type { Step } from './step.ts';
 
 /** Formats 4 to 6 have only added fields. */
@@ -74,9 +75,8 @@ export function openedEntries(
   entries: InventoryEntry[],
   shards: readonly (Numbered | undefined)[],
 ): InventoryEntry[] {
-  return shards.some(isEarlier)
-    ? STEPS.reduce((all, { inventory }) => inventory?.(all) ?? all, entries)
-    : entries;
+  if (shards.some(isEarlier)) return STEPS.reduce((all, { inventory }) => inventory?.(all) ?? all, entries);
+  return shards.some((shard) => shard?.format === 8) ? withWaitingNamespaces(entries) : entries;
 }
 
 /** The record of a set, without its number. @throws StoredByNewer */

@@ -189,7 +189,7 @@ spec:
                             description: Whether it is a Secret whose values a chart may have generated or looked up. Formats before 8 do not have the field.
                           notBefore:
                             type: string
-                            description: The end of a wait that began before format 8. Only a user ends it earlier.
+                            description: The end of a wait that began before an upgrade of Convoy. Only a user ends it earlier.
                             format: date-time
                             maxLength: 64
                           graceFrom:

@@ -2298,12 +2298,12 @@ spec:
                             type: string
                             description: A kind such as PersistentVolumeClaim, or with its group, such as Cluster.postgresql.cnpg.io.
                             maxLength: 317
-                          description: Kinds whose objects are deleted only after `kubectl convoy release prune`, also when the Release is deleted.
+                          description: Kinds whose objects are deleted only after `kubectl convoy release prune`, also when the Release is deleted. A custom kind in this list counts as data, and no grace deletes listed data.
                           maxItems: 64
                           x-kubernetes-list-type: atomic
                         grace:
                           type: string
-                          description: Data is deleted this long after it has left the render. With 0s, it is also deleted with the Release. If absent, data waits for `kubectl convoy release prune`.
+                          description: Data is deleted this long after it has left the render. With 0s, it is also deleted with the Release. If absent, data waits for `kubectl convoy release prune --with-data`.
                           pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                           maxLength: 32
                           x-kubernetes-validations:
@@ -2985,6 +2985,7 @@ spec:
                             - Cluster
                             - ClusterWave
                             - DryRun
+                            - Store
                             - PreSync
                             - Apply
                             - Wave
@@ -3188,9 +3189,9 @@ spec:
                             type: array
                             items:
                               type: string
-                              description: A name, or * for all.
-                              maxLength: 253
-                            description: The Secrets whose values come from the input alone. All others count as generated or looked up, and so as data.
+                              description: A name, name/key, or * for all.
+                              maxLength: 507
+                            description: The Secrets, and the single keys of other Secrets, whose values come from the input alone. All others count as generated or looked up, and so as data.
                             maxItems: 100
                             x-kubernetes-list-type: atomic
                           generated:

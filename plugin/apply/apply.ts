@@ -5,6 +5,7 @@ import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, unless } from '../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../cli/command.ts';
+import { rerenderOf } from '../cli/rerender.ts';
 import { LeaseLost } from '../local/lock.ts';
 import type { Release } from '../../api/release.ts';
 import { Driver } from './drive.ts';
@@ -23,6 +24,7 @@ import { NAME_PATTERN } from '../../api/names.ts';
 
 export const apply: Command = async (given) => {
   refuseConflictingFlags(given);
+  rerenderOf(given);
   const flags = { ...asInHelm(given.flags), chart: await chartAddress(given) };
   if (flags.output !== 'table') return await (await import('./print.ts')).printRelease({ ...given, flags });
   const call: Applying = {

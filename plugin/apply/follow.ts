@@ -113,7 +113,7 @@ function isTested({ release, state }: RolloutView): boolean {
 function isRejected({ release, inventory, state }: RolloutView): boolean {
   if (state.phase !== 'failed') return false;
   const { lastAttempted } = release.status ?? {};
-  if ('unreadable' in inventory) return lastAttempted?.failure?.stage === 'DryRun';
+  if ('unreadable' in inventory) return ['DryRun', 'Store'].includes(lastAttempted?.failure?.stage ?? '');
   return !inventory.some(({ uid, renderRef }) => uid !== undefined && renderRef === lastAttempted?.renderRef);
 }
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
-import { formatSyncRequest, joinOrReplace } from '../../api/syncRequest.ts';
+import { formatSyncRequest, joinOrReplace, type Rerender } from '../../api/syncRequest.ts';
 import { handledIds, requestSync } from '../../client/act/sync.ts';
 import type { Session } from '../../client/session/session.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
@@ -28,7 +28,7 @@ interface KnownInput {
   isFresh: boolean;
   retries: boolean;
   /** Asks for new random values. */
-  rerenders: boolean;
+  rerender: Rerender | undefined;
 }
 
 /**
@@ -44,7 +44,9 @@ export function triesAgain(
   const { rollout, lastAttempted, hooks = [] } = live.status ?? {};
   const isEnded = hasRolloutFailed(live.status);
   // Without a failure policy, only the reason or a Job says that the version has failed.
-  const isStuck = retry && (needsForce(readinessOf(live).reason) || failedJobOf(live) !== undefined);
+  const isUnstored = lastAttempted?.failure?.stage === 'Store';
+  const isStuck =
+    retry && (needsForce(readinessOf(live).reason) || failedJobOf(live) !== undefined || isUnstored);
   const failed = isEnded ? rollout : isStuck && !hooks.some(isRunning) ? lastAttempted : undefined;
   // Force would stop a migration that has outlasted its timeout.
   if (failed === undefined || hooks.some(({ runsOn }) => runsOn)) return false;
@@ -64,10 +66,10 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
   const request = {
     id: randomUUID(),
     force: known.retries,
-    ...(known.rerenders && { rerender: true as const }),
+    ...(known.rerender && { rerender: known.rerender }),
   };
   const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), request);
-  if ('join' in decision || (!known.rerenders && (sameJson(spec, live?.spec) || !needsFetch(release, known))))
+  if ('join' in decision || (!known.rerender && (sameJson(spec, live?.spec) || !needsFetch(release, known))))
     return await requestIfNeeded(session, { stored: await store(session.client, wanted), live }, known);
   // In the same write, or the new spec is applied with an old revision first.
   const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };

@@ -3,10 +3,10 @@ import { LEFT_BY_LABEL, RELEASE_LABEL } from '../../api/annotations.ts';
 import { describe, keyOf, type KubeObject, storeKey } from '../../api/object.ts';
 import { labelledOwner, labelsOf } from '../../api/ownership.ts';
 import { firstLines } from '../../api/text.ts';
-import { findLeftData } from '../../apply/delete/leftData.ts';
+import { findLeftData, withoutOperator } from '../../apply/delete/leftData.ts';
 import type { Session } from '../../client/session/session.ts';
 import { asTarget } from '../../client/session/target.ts';
-import { deleteCommands, operatorNote } from '../../engine/status/warnings.ts';
+import { deleteCommands, operatorNote, removeFinalizersCommand } from '../../engine/status/warnings.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Facts } from './facts.ts';
 import { type Finding, warning } from './finding.ts';
@@ -23,13 +23,22 @@ export async function leftDataFindings(session: Session, facts: Facts): Promise<
   const found = await findLeftData(cluster, isGone, new AbortController().signal);
   const ownerOf = ({ metadata: { labels, namespace } }: KubeObject): string =>
     `the deleted Release ${labels?.[LEFT_BY_LABEL] ?? labels?.[RELEASE_LABEL] ?? ''} has left data${namespace === undefined ? '' : ` in ${namespace}`}`;
+  const abandoned = await withoutOperator(cluster, found, isGone);
   return [...Map.groupBy(found, ownerOf)].flatMap(([what, objects]) => {
     const keys = objects.map(keyOf);
+    const stuck = objects.filter((live) => abandoned.has(live)).map(keyOf);
+    const note =
+      stuck.length === 0
+        ? operatorNote(keys)
+        : ' (the operator is gone, so Kubernetes deletes its resources only without their finalizers. What they stand for outside of the cluster then stays)';
     return warning(
       what,
       [
-        `apply a Release that has these objects. Or, if nobody needs the data, delete it${operatorNote(keys)}:`,
-        ...deleteCommands(keys),
+        `apply a Release that has these objects. Or, if nobody needs the data, delete it${note}:`,
+        ...stuck.map(removeFinalizersCommand),
+        ...deleteCommands(keys).map((command) =>
+          stuck.length === 0 ? command : `${command} --ignore-not-found`,
+        ),
       ],
       firstLines(keys, NAMED, describe).join(', '),
     );

@@ -2,6 +2,7 @@ import type { Release } from '../../api/release.ts';
 import type { ChartOutput } from '../../engine/chart/chart.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { HelmAction } from '../../engine/objects/kubeObject.ts';
+import { isSecretObject } from '../../engine/source/secretObject.ts';
 import { answer, asIfOfHelm, type ChartCluster, editedOn, MAX_ANSWERS, objectsOn } from './cluster.ts';
 import type { ChartSteps } from './steps.ts';
 import type { Surveyed, TemplateStep } from './stepData.ts';
@@ -20,6 +21,8 @@ export interface Answering {
   blind?: HelmAction;
   /** The same for any input, to get an error that quotes none of them. */
   isBlind?: boolean;
+  /** Reads the values of Secrets that the applied version has from its input alone. */
+  fixedValues?: () => Promise<Record<string, string>>;
 }
 
 const MAX_LOOKUPS = 100;
@@ -29,15 +32,16 @@ const MAX_MS = 120_000;
 export async function answered(
   release: Pick<Release, 'metadata'>,
   step: UnansweredStep,
-  { steps, cluster, hide, blind, isBlind = blind !== undefined }: Answering,
+  { steps, cluster, hide, fixedValues, blind, isBlind = blind !== undefined }: Answering,
 ): Promise<ChartOutput & Surveyed> {
   const answers = new Map<string, string>();
   const startedMs = performance.now();
   let secrets: string[] = [];
   let room = MAX_ANSWERS;
   let { running } = step;
+  let fixed = {};
   for (let count = 0; ; count++) {
-    const outcome = await steps.template({ ...step, answers: cluster && answers, secrets, running });
+    const outcome = await steps.template({ ...step, answers: cluster && answers, secrets, running, fixed });
     if ('output' in outcome) return outcome;
     if ('wanted' in outcome) {
       const { wanted } = outcome;
@@ -46,6 +50,7 @@ export async function answered(
         running = await (step.earlier === undefined
           ? objectsOn(cluster, wanted)
           : editedOn(cluster, wanted, step.earlier.overwritten));
+      if (step.upgrade !== undefined && running.some(isSecretObject)) fixed = (await fixedValues?.()) ?? {};
       continue;
     }
     if (cluster === undefined || count >= MAX_LOOKUPS || performance.now() - startedMs > MAX_MS)

@@ -328,7 +328,7 @@ export async function playDroppedKey(stage: Stage): Promise<void> {
 }
 
 /** Format 8 does not know this kind, and later formats know it as harmless. */
-export const ALERT_RULES = crdOf({
+const ALERT_RULES = crdOf({
   group: 'grafana.integreatly.org',
   kind: 'GrafanaAlertRuleGroup',
   schema: ANY_SCHEMA,

@@ -64,7 +64,7 @@ test('A Release is rolled back to a render in a registry, and deletes its render
 });
 
 test(
-  'A registry that is down is reported, and delays neither an apply nor a deletion',
+  'A registry that is down holds a new version, and delays neither a forced sync nor a deletion',
   LONG_ONLY,
   async () => {
     await releases.create({ source: { inline: version({}) }, ...SPEC });
@@ -72,6 +72,8 @@ test(
     await registry.stop();
     await releases.inline(version({ delay: '100ms' }));
     const where = `registry ${registry.host}: `;
+    await releases.ready('Retrying');
+    await releases.requestSync('forced', { force: true });
     const event = await releases.event('Warning', 'RenderNotStored', where);
     expect(event['note']).toContain('connection refused');
     await releases.until(rolloutIs('Succeeded'));

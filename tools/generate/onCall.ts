@@ -122,15 +122,16 @@ const PRUNE_WAITING: Reason = {
   fix: [
     'If the removal was a mistake, revert it. The Release then continues with the same objects.',
     'If nobody needs the objects, delete them now. This cannot be undone:',
-    'kubectl convoy release prune shop -n apps',
+    'kubectl convoy release prune shop --with-data -n apps',
   ],
-  more: `That command deletes nothing that another Release wants, or that a workload names. Each line of the message says what its object waits for:
+  more: `That command deletes nothing that another Release wants, or that a workload names. Without \`--with-data\`, it also skips data. Each line of the message says what its object waits for:
 
 | the line says | what to do |
 |---|---|
 | it has data, its operator would delete data, or no source has its values | If nobody needs the data, run the command. |
 | a claim or database may need its values | This Secret goes with that data. If that data stays, name the Secret: \`release prune shop secret/login\`. |
-| \`prune.orphaned\` is not true | Run the command, or turn pruning on. |
+| it guards the pods of a database | This NetworkPolicy goes with that database. To delete it earlier, name it. |
+| \`prune.orphaned\` is not true | Run the command without \`--with-data\`, or turn pruning on. |
 | \`prune.confirm\` lists its kind | Run the command. |
 | a workload or render names it | Add the object to the source of a Release, or remove it from the workload. To delete it anyway, name it: \`release prune shop secret/login\`. |
 | a Release may want it | Fix that Release, so that it can answer. |

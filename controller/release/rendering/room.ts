@@ -1,15 +1,27 @@
 import type { Release } from '../../../api/release.ts';
 import { rendersByWorth } from '../../../engine/rollout/renders.ts';
 import type { Halt } from '../../base/halt.ts';
+import type { PreparedRender } from '../../render/rendered.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun } from '../../run/run.ts';
-import { exceedsSecretQuota } from '../../store/quota.ts';
+import { exceedsSecretQuota, withinQuota } from '../../store/quota.ts';
 
 // Stored versions give way if a quota refuses a Secret (docs/operation/controller.md, "Renders").
 
+/** Stores a render, in place of older ones if a quota is full. @throws RenderTooLarge, or errors of the store */
+export async function storeRender(
+  run: ReleaseRun,
+  rendered: Pick<PreparedRender, 'renderRef' | 'packed'>,
+): Promise<void> {
+  await withinQuota(
+    () => run.services.renders.keep(run.release, rendered),
+    () => dropOldestRender(run),
+  );
+}
+
 /**
  * Deletes the stored render that is needed least.
- * @param isForced nothing can be applied without room, so even the last healthy and the running render may go
+ * @param isForced a forced sync needs the room, so even the last healthy and the running render may go
  * @returns false if none may go
  */
 export async function dropOldestRender(
@@ -27,6 +39,19 @@ export async function dropOldestRender(
   const message = `a quota allows no more Secrets, so the stored render ${oldest} is deleted – to keep more versions, raise the ResourceQuota`;
   report(services, release, { type: 'Warning', reason: 'RenderDropped', action: 'Store', message });
   return true;
+}
+
+/** The version may be the one that raises the quota, so the advice has a way that needs no room. */
+export function quotaAdvice(release: Release): string {
+  return `raise the ResourceQuota with kubectl, or delete a Secret. ${withoutWayBack(release)}`;
+}
+
+export function withoutWayBack({ metadata: { name, namespace = '' }, status }: Release): string {
+  const command =
+    status?.local === undefined
+      ? `kubectl convoy release sync ${name} -n ${namespace} --force`
+      : 'repeat kubectl convoy apply with --retry';
+  return `To apply this version without a way back: ${command}`;
 }
 
 /** Makes room for a Secret of the render, which the next try applies. */

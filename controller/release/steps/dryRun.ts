@@ -9,13 +9,14 @@ import { testBeforeHooks, testRender } from '../applying/dryRun.ts';
 import type { Rolling } from '../health/rollout.ts';
 import { createNamespace, wantedNamespace } from '../../../apply/object/targetNamespace.ts';
 import { recordTakeover } from '../applying/versionZero.ts';
+import { storeWithWayBack } from '../rendering/wayBack.ts';
 import { type Preparation, type Prepared, asTested, storeAttempt } from './attempt.ts';
 import { skipsChecks } from '../../../engine/rollout/renders.ts';
 
 /** A dry run that takes longer is reported in the status (ms). */
 const LONG_TEST_MS = 1_000;
 
-/** Creates the target Namespace, and asks the API server whether it would accept the render. */
+/** Creates the target Namespace, asks the API server whether it would accept the render, and stores the render. */
 export async function dryRun(rolling: Rolling, found: Prepared): Promise<Preparation> {
   const { services, release, signal } = rolling.run;
   const { attempt } = found;
@@ -49,7 +50,11 @@ async function sendDryRun(
     for (const end of await Promise.allSettled([testing, store()]))
       if (end.status === 'rejected') throw end.reason;
   const isTested = await testing;
-  return { isTested, jobs: options.isSkipped ? [] : await recordTakeover(run, current, foreign) };
+  if (options.isSkipped) return { isTested, jobs: [] };
+  const needsWayBack = current.purpose === 'Sync' && !options.isForced;
+  const jobs = await recordTakeover(run, current, { tested: foreign, needsWayBack });
+  if (needsWayBack) await storeWithWayBack(run, current);
+  return { isTested, jobs };
 }
 
 /** Without a right in a namespace, the API server gives the same answer whether it exists or not. */

@@ -19,6 +19,9 @@ import { WriteCutter } from '../../faults/writeCutter.ts';
 const cluster = useAuditedCluster();
 const convoy = useConvoy(cluster);
 
+/** The manifest has `labels: null`, which `release history` no longer prints. The recording counts a null as an object. */
+const WAS_NULL = /\.changes\[\]\.(?:before|after)\.metadata\.labels object$/;
+
 /** A grace and a running hook end after a year, and the recording may be older. */
 function withClocksRestarted(line: string): string {
   const isRunning = /"name":"migrating(?:-migrate-\w+)?"/.test(line);
@@ -179,7 +182,7 @@ describe.each<Format>(sized({ short: [8], long: [1, 2, 3, 4, 5, 6, 7] }))(
           const where = /^(?:version|health) /.test(command) ? [] : ['-n', namespace];
           const answer = await convoy([...command.split(' '), '-o', 'json', ...where]);
           const printed = new Set(jsonFields(JSON.parse(answer.stdout)));
-          const missing = fields.filter((field) => !printed.has(field));
+          const missing = fields.filter((field) => !printed.has(field) && !WAS_NULL.test(field));
           expect({ command, code: answer.code, missing }).toEqual({ command, code, missing: [] });
         }
       });
@@ -237,8 +240,10 @@ describe.each<Format>(sized({ short: [8], long: [1, 2, 3, 4, 5, 6, 7] }))(
       test('objects still wait for their prune, and a confirmation ends that', async () => {
         const waits = async () =>
           (await releases.get('waiting')).status?.unpruned?.objects.map((one) => one.for);
-        expect(await waits()).toEqual(['Confirmation', 'Workload']);
-        expect(await convoy(['release', 'prune', 'waiting', '-n', namespace])).toMatchObject({ code: 0 });
+        await expect.poll(waits).toEqual(['Grace', 'Workload']);
+        expect(await convoy(['release', 'prune', 'waiting', '--with-data', '-n', namespace])).toMatchObject({
+          code: 0,
+        });
         expect(await waits()).toEqual(['Workload']);
         expect(await releases.find('persistentvolumeclaims/data')).toBeUndefined();
       });
@@ -270,7 +275,9 @@ describe.each<Format>(sized({ short: [8], long: [1, 2, 3, 4, 5, 6, 7] }))(
         );
         expect((await releases.get('former')).metadata.deletionTimestamp).toBeUndefined();
 
-        expect(await convoy(['release', 'prune', 'parent', '-n', namespace])).toMatchObject({ code: 0 });
+        expect(await convoy(['release', 'prune', 'parent', '--with-data', '-n', namespace])).toMatchObject({
+          code: 0,
+        });
         await releases.deleteAndWait('former');
         for (const name of ['child', 'former']) {
           expect(await releases.find(`deployments/${name}`, '/apis/apps/v1')).toBeUndefined();
@@ -278,6 +285,12 @@ describe.each<Format>(sized({ short: [8], long: [1, 2, 3, 4, 5, 6, 7] }))(
             'deletionTimestamp',
           );
         }
+      });
+
+    if (format >= 8)
+      test('a resource that has waited for a decision still waits, although its kind is now known as harmless', async () => {
+        const { status } = await releases.sync('upgraded', 'undecided');
+        expect(status?.unpruned?.objects).toMatchObject([{ for: 'Decision' }]);
       });
 
     test('a sync that waited at a gate continues without another request', async () => {
@@ -330,8 +343,8 @@ describe.each<Format>(sized({ short: [8], long: [1, 2, 3, 4, 5, 6, 7] }))(
       // The Secrets of a set are left to the garbage collector. Claims stay, and so do the passwords beside them.
       const passwords = [
         ...(format === 7 ? ['secret/key'] : []),
-        ...(format === 6 || format === 7 ? ['secret/of-child'] : []),
-        ...(format >= 6 ? ['secret/login', 'secret/stored'] : []),
+        ...(format === 6 || format === 7 ? ['secret/login', 'secret/of-child'] : []),
+        ...(format >= 4 ? ['secret/stored'] : []),
         ...(format >= 8 ? ['secret/dropping'] : []),
       ].sort();
       await expect.poll(left).toEqual(['configmap/kube-root-ca.crt', ...passwords]);

@@ -107,7 +107,9 @@ test('Protected data', async ({ task }) => {
   await releases.applied('shop');
   await releases.patch({ spec: { source: { inline: configMapYaml('other') } } }, 'shop');
   await releases.untilPruneWaits('uploads', 'shop');
-  expect(await convoy(['release', 'prune', 'shop', '-n', releases.namespace])).toMatchObject({ code: 0 });
+  expect(await convoy(['release', 'prune', 'shop', '--with-data', '-n', releases.namespace])).toMatchObject({
+    code: 0,
+  });
   expect(await releases.find('persistentvolumeclaims')).toMatchObject({
     items: [{ metadata: { name: 'orders' } }],
   });

@@ -27,6 +27,7 @@ import {
 const releases = useReleases();
 const convoy = useConvoy(releases.cluster);
 const command = (...words: string[]) => convoy([...words, '-n', releases.namespace]);
+const kubectl = (line: string) => releases.cluster.kubectl(...line.split(' '), '-n', releases.namespace);
 const { uids, waits, install, change, ownerOfClaim, setPassword } = objectsOf(releases);
 
 const DATABASE = [LOGIN, DATA, workloadOf()];
@@ -83,7 +84,7 @@ test('A restart does not extend a grace, and `release prune` ends it', LONG_ONLY
   await releases.restartController();
   expect((await releases.sync()).status?.unpruned).toEqual(status?.unpruned);
 
-  await ends(0, command('release', 'prune', 'app'));
+  await ends(0, command('release', 'prune', 'app', '--with-data'));
   expect(await uids()).toEqual(NONE);
 });
 
@@ -203,7 +204,7 @@ test('A resource of an unknown kind makes its Release not ready, and nothing is 
 test('A resource that makes a password waits with a database, and access does not', LONG_ONLY, async () => {
   const group = `own.${releases.namespace}.example.com`;
   const [password = {}, database = {}] = [
-    { kind: 'Password', metadata: { name: 'a' } },
+    { kind: 'Login', metadata: { name: 'a' } },
     { kind: 'Database', metadata: { name: 'a', finalizers: ['example.com/operator'] } },
   ].map((one) => ({ apiVersion: `${group}/v1`, ...one }));
   const rbac = 'rbac.authorization.k8s.io';
@@ -212,15 +213,15 @@ test('A resource that makes a password waits with a database, and access does no
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' },
     subjects: [{ kind: 'User', name: 'contractor', apiGroup: rbac }],
   };
-  await defineKind(releases.cluster, { group, kind: 'Password' });
+  await defineKind(releases.cluster, { group, kind: 'Login' });
   const definition = crdOf({ group, kind: 'Database', schema: ANY_SCHEMA });
   await install('app', [definition, password, database, binding], KEEPS_DATA);
   const path = `/apis/${group}/v1/namespaces/${releases.namespace}`;
-  const { uid } = (await releases.cluster.api.must('GET', `${path}/passwords/a`)).metadata;
+  const { uid } = (await releases.cluster.api.must('GET', `${path}/logins/a`)).metadata;
   await releases.cluster.api.must('POST', `/api/v1/namespaces/${releases.namespace}/secrets`, {
     metadata: {
       name: 'made',
-      ownerReferences: [{ apiVersion: `${group}/v1`, kind: 'Password', name: 'a', uid }],
+      ownerReferences: [{ apiVersion: `${group}/v1`, kind: 'Login', name: 'a', uid }],
     },
   });
 
@@ -229,7 +230,7 @@ test('A resource that makes a password waits with a database, and access does no
   await releases.ready('PruneUndecided');
   await expect
     .poll(() => waits())
-    .toEqual({ Password: 'Decision', Database: 'Grace', CustomResourceDefinition: 'Object' });
+    .toEqual({ Login: 'Decision', Database: 'Grace', CustomResourceDefinition: 'Object' });
   await releases.cluster.api.must('PATCH', `${path}/databases/a`, { metadata: { finalizers: null } });
 });
 
@@ -255,4 +256,58 @@ test('Without pruning, removed objects show in Pruned, are free to take, and out
   const found = await Promise.all(names.map((name) => releases.dataOf(name)));
   expect(names.filter((_, index) => found[index] !== undefined)).toEqual(['moved', 'stays']);
   expect((await uids()).claim).toBeDefined();
+});
+
+test('`release prune` without names skips data, also if pruning is off', async () => {
+  await install('app', [filler('access'), DATA], {});
+  await change('app', []);
+  await releases.untilPruneWaits('ConfigMap access');
+  const before = await uids();
+
+  expect(await ends(0, command('release', 'prune', 'app', '--dry-run'))).toContain('data in');
+  expect(await ends(0, command('release', 'prune', 'app'))).toContain('release prune app --with-data');
+  expect([await releases.dataOf('access'), await uids()]).toEqual([undefined, before]);
+
+  await ends(0, command('release', 'prune', 'app', '--with-data'));
+  expect(await uids()).toEqual(NONE);
+});
+
+test('A removed workload that waits makes its Release not ready, and keeps its last NetworkPolicy', async () => {
+  const policyOf = (name: string) => ({
+    ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name } },
+    spec: { podSelector: { matchLabels: { app: name } } },
+  });
+  await install('app', [LOGIN, statefulSetOf('Delete'), policyOf('db'), policyOf('web')], {});
+  await releases.cluster.api.waitFor(
+    `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`,
+    (claim) => JSON.stringify(claim.metadata).includes('ownerReferences'),
+  );
+  await releases.cluster.api.waitForNamed(
+    `/api/v1/namespaces/${releases.namespace}/pods`,
+    'db-0',
+    () => true,
+  );
+
+  await change('app', []);
+  await ends(0, command('release', 'prune', 'app'));
+
+  expect(readyMessage(await releases.ready('PruneUndecided'))).toMatch(/StatefulSet db .* it keeps running/);
+  await expect
+    .poll(() => kubectl('get networkpolicies -o name'))
+    .toBe('networkpolicy.networking.k8s.io/db\n');
+  await ends(0, command('release', 'prune', 'app', '--with-data'));
+  await expect.poll(() => kubectl('get networkpolicies,statefulsets -o name')).toBe('');
+});
+
+test('An ExternalSecret with a generator waits, and one that copies its values goes', LONG_ONLY, async () => {
+  const group = `secrets.${releases.namespace}.example.com`;
+  await defineKind(releases.cluster, { group, kind: 'ExternalSecret' });
+  const secretOf = (name: string, from: object) => ({
+    ...{ apiVersion: `${group}/v1`, kind: 'ExternalSecret', metadata: { name } },
+    spec: { dataFrom: [from] },
+  });
+  const generated = secretOf('generated', { sourceRef: { generatorRef: { kind: 'Password' } } });
+  await install('app', [DATA, generated, secretOf('copied', { extract: { key: 'db' } })], KEEPS_DATA);
+  await change('app', []);
+  await expect.poll(async () => (await releases.listed()).sort()).toEqual(['app', 'data', 'generated']);
 });

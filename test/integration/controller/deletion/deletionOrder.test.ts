@@ -121,7 +121,7 @@ test(
 );
 
 test('A deleted Release deletes its objects in order, each stage after the one before it is gone', async () => {
-  await releases.create({ source: { inline: OBJECTS } });
+  await releases.create({ source: { inline: OBJECTS }, syncPolicy: { prune: { grace: '0s' } } });
   await releases.ready('Applied');
   await releases.cluster.kubectl('delete', 'release', NAME, '-n', releases.namespace, '--wait=false');
   await expectInOrder('Deleting', await mark('delete'), () => releases.untilGone('release', NAME));

@@ -126,7 +126,7 @@ test(
 
     expect(await command('prune', 'app', 'secret/login')).toMatchObject({ code: 0 });
     expect(await uids()).toEqual({ ...before, secret: undefined });
-    await command('prune', 'db');
+    await command('prune', 'db', '--with-data');
   },
 );
 
@@ -240,9 +240,9 @@ test(
     await change('app', [DATA, workloadOf()]);
     await expect.poll(() => waits()).toEqual({ Password: 'Workload' });
     await releases.inline(sourceOf(filler('app')));
-    await expect.poll(() => waits()).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Decision' });
+    await expect.poll(() => waits()).toEqual({ PersistentVolumeClaim: 'Grace', Password: 'Grace' });
 
-    expect(await command('prune', 'app')).toMatchObject({ code: 0 });
+    expect(await command('prune', 'app', '--with-data')).toMatchObject({ code: 0 });
     expect(await releases.listed()).toEqual(['app']);
   },
 );

@@ -1,10 +1,12 @@
 // A deleted Release leaves its data, which can be found, taken over or deleted.
 import { expect, test } from 'vitest';
 import { LEFT_BY_LABEL } from '../../../../api/annotations.ts';
+import { ANY_SCHEMA, crdOf } from '../../../support/crd.ts';
 import { defineKind } from '../../../support/customKinds.ts';
+import '../../../support/renderPrograms.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { claimOf, sourceOf } from '../../../support/wavedObjects.ts';
-import { ends } from '../../apply/fixture.ts';
+import { ends, folderWith } from '../../apply/fixture.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
 import { useSet } from '../sets/fixture.ts';
@@ -137,6 +139,49 @@ test('`delete --with-data` reaches child Releases and the claims of templates, b
 
   const left = await releases.cluster.kubectl('get', 'pvc', '-n', releases.namespace, '-o', 'name');
   expect([left.trim(), await uids()]).toEqual(['persistentvolumeclaim/kept', NONE]);
+});
+
+test('`delete` names the instances and the hooks that stay, and the commands of `doctor` remove an instance without its operator', async () => {
+  const group = `left.${releases.namespace}.example.com`;
+  const metadata = { name: 'main', finalizers: ['example.com/operator'] };
+  const hook = { ...LOGIN, metadata: { name: 'seed', annotations: { 'helm.sh/hook': 'pre-install' } } };
+  const chart = await folderWith({
+    'Chart.yaml': '{apiVersion: v2, name: app, version: 1.0.0}',
+    'crds/widgets.yaml': sourceOf(crdOf({ group, kind: 'Widget', schema: ANY_SCHEMA })),
+    'templates/all.yaml': sourceOf(
+      { apiVersion: `${group}/v1`, kind: 'Widget', metadata },
+      hook,
+      filler('app'),
+    ),
+  });
+  await ends(0, command('apply', 'app', '-f', chart));
+
+  expect(await ends(0, command('delete', 'app'))).toMatch(
+    /These stay:[^]*Widget main[^]*Secret seed .*a hook has made it[^]*kubectl delete secret\/seed/,
+  );
+
+  const { findings } = JSON.parse((await convoy(['doctor', '-o', 'json'])).stdout) as {
+    findings: { fix: string[] }[];
+  };
+  for (const line of findings.flatMap(({ fix }) => fix).filter((one) => one.includes(`widget.${group}/main`)))
+    await releases.cluster.kubectl(...line.replaceAll("'", '').split(' ').slice(1));
+  expect(await releases.find('widgets/main', `/apis/${group}/v1`)).toBeUndefined();
+});
+
+test('`apply` under another name continues with left data, but does not overwrite a left password', async () => {
+  const apply = async (name: string, password: string) => {
+    const chart = await folderWith({
+      'Chart.yaml': '{apiVersion: v2, name: app, version: 1.0.0}',
+      'templates/login.yaml': `{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: ${password} }}`,
+    });
+    return await command('apply', name, '-f', chart);
+  };
+  await ends(0, apply('old', '{{ randAlpha 20 }}'));
+  const data = (await releases.find('secrets/login'))?.['data'];
+  await ends(0, command('delete', 'old'));
+  expect(await ends(1, apply('namesake', 'fixed'))).toContain('--take-ownership');
+  await ends(0, apply('new', '{{ randAlpha 20 }}'));
+  expect(await releases.find('secrets/login')).toMatchObject({ data });
 });
 
 const FLEET = { fleet: { ownAccounts: ['own'], canary: { soak: '1s' }, waves: [{ soak: '1s' }] } };

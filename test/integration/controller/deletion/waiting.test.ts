@@ -46,7 +46,7 @@ test('Without an answer, a ConfigMap goes after the limit, and a claim when a us
   const metrics = await (await fetch(`${await releases.controller.url}/metrics`)).text();
   expect(metrics).toMatch(/^convoy_prune_waiting\{.*PersistentVolumeClaim data.*it has data.*\} 1$/m);
   expect(await command('prune', 'app', 'cm/app')).toMatchObject({ code: 1 });
-  expect(await command('prune', 'app')).toMatchObject({ code: 0 });
+  expect(await command('prune', 'app', '--with-data')).toMatchObject({ code: 0 });
   expect([await hasClaim(), condition(await releases.get(), 'Pruned')]).toEqual([false, undefined]);
   await releases.event('Normal', 'PruneConfirmed', 'kubernetes-admin has confirmed');
 });
@@ -55,7 +55,7 @@ test('A confirmation counts once, and needs no sync request in manual mode', LON
   await install(ALL, { ...CONFIRMS, mode: 'Manual' });
   for (const round of [1, 2]) {
     await releases.inline(sourceOf(own('app')));
-    expect((await command('diff', 'app')).stdout).toContain('prune.confirm lists its kind');
+    expect((await command('diff', 'app')).stdout).toContain('data that spec.syncPolicy.prune.confirm lists');
     await releases.sync(`without-${round}`);
     expect([await releases.dataOf('spare'), await hasClaim()]).toEqual([undefined, true]);
     expect(await command('prune', 'app', 'pvc/data')).toMatchObject({ code: 0 });

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { useCluster } from '../../../controlplane/fixture.ts';
 import { useRegistry } from '../../../sources/registryServer.ts';
 import { FullRegistry } from '../../../support/fullRegistry.ts';
-import { configMapYaml } from '../../../support/releases.ts';
+import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { releasesOn } from '../fixture.ts';
 
 const behind = useRegistry();
@@ -26,18 +26,15 @@ test.each([
   [403, 'the quota of team is used up', 'free space in the registry, or raise its quota'],
   [413, 'too large', 'raise the limit of the registry'],
 ])(
-  'If a registry rejects a render with %i (%s), it is applied, an event says what to do, and it is stored later',
+  'If a registry rejects a render with %i (%s), the status says what to do, and the version begins later',
   async (status, message, advice) => {
     registry.refusal = { status, message };
     await releases.create({ source: { inline: configMapYaml('web') } });
-    const applied = await releases.ready('Applied');
-    await releases.event('Warning', 'RenderNotStored', advice);
-    const { uid } = applied.metadata;
-    expect(await kept(uid)).toEqual([]);
-    const before = await releases.find('configmaps/web');
+    expect(readyMessage(await releases.ready('Retrying'))).toContain(advice);
+    expect(await releases.find('configmaps/web')).toBeUndefined();
 
     registry.refusal = undefined;
-    await expect.poll(() => kept(uid)).toEqual([applied.status?.lastSuccessful?.renderRef]);
-    expect((await releases.find('configmaps/web'))?.metadata).toEqual(before?.metadata);
+    const { metadata, status: applied } = await releases.ready('Applied');
+    expect(await kept(metadata.uid)).toEqual([applied?.lastSuccessful?.renderRef]);
   },
 );

@@ -82,22 +82,3 @@ describe('A deleted Release', () => {
     await expect.poll(secretNames).toEqual([]);
   });
 });
-
-test('If a quota blocks the store, the render is applied anyway, and stored once the quota is raised', async () => {
-  const quotas = `/api/v1/namespaces/${releases.namespace}/resourcequotas`;
-  const hard = (secrets: string) => ({ spec: { hard: { 'count/secrets': secrets } } });
-  await releases.cluster.api.must('POST', quotas, { metadata: { name: 'full' }, ...hard('0') });
-  await releases.cluster.api.waitForNamed(quotas, 'full', ({ status }) =>
-    JSON.stringify(status).includes('"used"'),
-  );
-  await releases.create({ source: { inline: configMapYaml('web') } });
-  const { status } = await releases.ready('Applied');
-  await releases.event('Warning', 'RenderNotStored', 'exceeded quota');
-  expect(await kept()).toEqual([]);
-  const before = await releases.find('configmaps/web');
-
-  await releases.cluster.api.must('PATCH', `${quotas}/full`, hard('5'));
-  await releases.patch({ spec: { interval: '20m' } });
-  await expect.poll(kept).toEqual([status?.lastSuccessful?.renderRef]);
-  expect((await releases.find('configmaps/web'))?.metadata).toEqual(before?.metadata);
-});

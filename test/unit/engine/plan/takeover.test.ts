@@ -39,10 +39,14 @@ test.for<[string, object | undefined, object, chart: boolean, manifests: boolean
   >[0];
   const needs = (type: string, namesNamespace = true) => {
     const release = { metadata, spec: { source: {}, content: { type } } } as Release;
-    return needsConsent(planned, marks && { metadata: { name: 'db', ...marks } }, {
-      release,
-      namesNamespace,
-    });
+    return needsConsent(
+      planned,
+      marks && { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'db', ...marks } },
+      {
+        release,
+        namesNamespace,
+      },
+    );
   };
   expect([needs('helm'), needs('yaml'), needs('kustomize')]).toEqual([chart, manifests, manifests]);
   if (namespace === 'prod') expect(needs('yaml', false)).toBe(false);
@@ -66,6 +70,10 @@ test.for([
   const release = { metadata, spec: { source: {}, content: { type: 'helm' } }, status } as Release;
   const key = { group: '', kind: 'Namespace', namespace: '', name: 'apps' };
   expect(
-    needsConsent({ key } as never, { metadata: { name: 'apps' } }, { release, namesNamespace: true }),
+    needsConsent(
+      { key } as never,
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'apps' } },
+      { release, namesNamespace: true },
+    ),
   ).toBe(needs);
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { DELETE_DATA, PRUNE_CONFIRMED } from '../../../../api/annotations.ts';
 import type { Leaving } from '../../../../api/inventory.ts';
 import { keyString } from '../../../../api/object.ts';
-import { confirmationOf } from '../../../../engine/prune/confirmation.ts';
+import { confirmationOf, type Consent } from '../../../../engine/prune/confirmation.ts';
 import { NO_SURROUNDINGS, type Relative, type User } from '../../../../engine/prune/snapshot.ts';
 import type { Data } from '../../../../engine/prune/data.ts';
 import type { LeavingVerdict } from '../../../../engine/prune/hold.ts';
@@ -19,9 +19,9 @@ const KEYS = {
   claim: keyOf('PersistentVolumeClaim'),
   workload: keyOf('StatefulSet', 'db', 'apps'),
   namespace: { ...keyOf('Namespace', 'apps'), namespace: '' },
-  resource: keyOf('Password', 'x', 'example.com'),
+  resource: keyOf('Login', 'x', 'example.com'),
   definition: {
-    ...keyOf('CustomResourceDefinition', 'passwords.example.com', 'apiextensions.k8s.io'),
+    ...keyOf('CustomResourceDefinition', 'logins.example.com', 'apiextensions.k8s.io'),
     namespace: '',
   },
   child: keyOf('Release', 'child', 'core.convoy.kumodo.io'),
@@ -72,6 +72,7 @@ type Flag =
   | 'listed'
   | 'confirmed'
   | 'confirmed by name'
+  | 'confirmed without data'
   | 'deleted'
   | 'deleted by its parent'
   | 'with data'
@@ -83,6 +84,12 @@ type Flag =
   | 'not pruning'
   | 'replaced by a resource'
   | 'has a namesake';
+
+const CONSENTS: Partial<Record<Flag, Consent>> = {
+  confirmed: 'WithData',
+  'confirmed by name': 'Named',
+  'confirmed without data': 'WithoutData',
+};
 
 interface Case {
   relatives?: (keyof typeof RELATIVES)[];
@@ -98,8 +105,8 @@ interface Case {
 function decide(names: Name[], given: Case) {
   const { relatives = [], users = [], leaving, data = {}, grace, spared = [], now = 0, is = [] } = given;
   const entries = names.map((name) => ({ ...KEYS[name], uid: name, leaving: { at: timeOf(0), ...leaving } }));
-  const isConfirmed = is.includes('confirmed') || is.includes('confirmed by name');
-  const confirmed = entries.map((entry) => confirmationOf(entry, is.includes('confirmed by name')));
+  const [consent] = is.flatMap((flag) => CONSENTS[flag] ?? []);
+  const confirmed = consent === undefined ? [] : entries.map((entry) => confirmationOf(entry, consent));
   const isDeleted = is.includes('deleted') || is.includes('deleted by its parent');
   const confirm = is.includes('listed') ? ['persistentvolumeclaim'] : [];
   const claim = { key: KEYS.claim, owners: is.includes('owned claim') ? ['workload'] : [] };
@@ -109,7 +116,7 @@ function decide(names: Name[], given: Case) {
       metadata: {
         ...{ name: 'app', uid: 'own' },
         annotations: {
-          [PRUNE_CONFIRMED]: isConfirmed ? confirmed.join() : '',
+          [PRUNE_CONFIRMED]: confirmed.join(),
           [DELETE_DATA]: is.includes('with data') ? 'own' : 'of the original',
         },
         ...(isDeleted && { deletionTimestamp: timeOf(0) }),
@@ -214,6 +221,9 @@ describe.each<[string, [Case, string, string][]]>([
       [{ data: DATABASE, leaving: { goesBack: true }, is: ['urgent'] }, 'Grace', 'Grace'],
       [{ data: DATABASE, relatives: ['awaits'] }, 'Handover', 'Handover'],
       [{ data: DATABASE, is: ['confirmed'] }, 'go', 'go'],
+      [{ data: DATABASE, is: ['confirmed without data'] }, 'Grace', 'Grace'],
+      [{ data: CLAIM, is: ['confirmed without data', 'not pruning'] }, 'go', 'Grace'],
+      [{ data: CLAIM, is: ['confirmed without data', 'listed'], grace: '0s' }, 'go', 'Grace'],
       [{ data: DATABASE, is: ['deleted'] }, 'leave', 'leave'],
       [{ data: DATABASE, is: ['deleted by its parent'], ...OVER }, 'leave', 'leave'],
       [{ data: DATABASE, is: ['deleted by its parent', 'listed'], grace: '0s' }, 'leave', 'leave'],
@@ -238,12 +248,12 @@ describe.each<[string, [Case, string, string][]]>([
   [
     'A password does not go before its data',
     [
-      [{ data: DATABASE, ...OVER, is: ['listed'] }, 'Grace', 'Confirmation'],
+      [{ data: DATABASE, ...OVER, is: ['listed'] }, 'Grace', 'Grace'],
       [{ data: DATABASE, ...OVER, users: ['of the claim'] }, 'Claim', 'Workload'],
       [{ data: DATABASE, users: ['of the claim'], is: ['confirmed'] }, 'Claim', 'Workload'],
       [{ data: DATABASE, ...OVER, spared: ['claim'] }, 'Claim', 'go'],
       [{ data: DATABASE, ...OVER, is: ['unseen'] }, 'Claim', 'Answer'],
-      [{ data: DATABASE, is: ['deleted', 'listed'] }, 'Grace', 'Confirmation'],
+      [{ data: DATABASE, is: ['deleted', 'listed'] }, 'leave', 'leave'],
       [{ data: DATABASE, is: ['deleted', 'listed'], now: LIMIT }, 'leave', 'leave'],
     ],
   ],
@@ -263,6 +273,7 @@ describe.each<[string, [Case, string, string][]]>([
       [{ leaving: { notBefore: timeOf(GRACE) }, now: GRACE, data: CLAIM }, 'go', 'Grace'],
       [{ leaving: { notBefore: NEVER }, data: CLAIM, grace: '0s' }, 'Grace', 'Grace'],
       [{ leaving: { notBefore: NEVER }, is: ['confirmed'] }, 'go', 'go'],
+      [{ leaving: { notBefore: NEVER }, is: ['confirmed without data'] }, 'Grace', 'Grace'],
     ],
   ],
 ])('%s', (_, cases) => {
@@ -280,10 +291,10 @@ test.each<[Name[], Case, string[]]>([
   [[], { is: ['confirmed by name'] }, ['go', 'go']],
   [[], { is: ['deleted'], grace: '0s' }, ['go', 'leave']],
   [[], { is: ['deleted'], users: ['own', 'of nothing'], leaving: { generated: true } }, ['go', 'leave']],
-  [[], { is: ['deleted'], users: ['of nothing'], leaving: { generated: true } }, ['go', 'go']],
+  [[], { is: ['deleted'], users: ['of nothing'], leaving: { generated: true } }, ['go', 'leave']],
   [[], { is: ['deleted', 'with data'] }, ['go', 'go']],
   [[], { is: ['deleted', 'with data'], leaving: { wait: { for: 'Claim', why: '' } } }, ['go', 'leave']],
-  [[], { is: ['deleted', 'no claim'], leaving: { generated: true } }, ['go', 'go']],
+  [[], { is: ['deleted', 'no claim'], leaving: { generated: true } }, ['go', 'leave']],
   [[], { is: ['deleted', 'no claim'] }, ['go', 'leave']],
   [[], { is: ['deleted by its parent', 'no claim'] }, ['go', 'leave']],
   [[], { is: ['owned claim'], data: { workload: 'Claims' } }, ['Grace', 'Workload']],
@@ -303,11 +314,13 @@ test.each<[Data, Name[], Case, string[]]>([
   ['Resource', ['definition'], {}, ['Grace', 'Object', 'Object']],
   ['Resource', ['definition'], { is: ['confirmed'] }, ['go', 'go', 'go']],
   ['Resource', [], { is: ['deleted'] }, ['leave', 'go']],
-  ['Resource', ['definition'], { is: ['deleted'] }, ['go', 'go', 'go']],
-  ['Unknown', [], { is: ['deleted'] }, ['go', 'go']],
+  ['Resource', ['definition'], { is: ['deleted'] }, ['leave', 'go', 'go']],
+  ['Resource', ['definition'], { is: ['deleted', 'with data'] }, ['go', 'go', 'go']],
+  ['Unknown', [], { is: ['confirmed without data'] }, ['Decision', 'go']],
+  ['Unknown', [], { is: ['deleted'] }, ['leave', 'go']],
   ['Unknown', [], { is: ['deleted by its parent'] }, ['leave', 'go']],
-  ['Claims', [], { is: ['listed'] }, ['Confirmation', 'go']],
-  ['Claims', [], { is: ['listed', 'deleted'] }, ['Confirmation', 'go']],
+  ['Claims', [], { is: ['listed'] }, ['Grace', 'go']],
+  ['Claims', [], { is: ['listed', 'deleted'] }, ['leave', 'go']],
 ])('A resource with the data %s, its operator and %j get, with %j, %j', (resource, more, given, words) => {
   expect(wordsFor(['resource', 'workload', ...more], { ...given, data: { resource } })).toEqual(words);
 });
@@ -355,7 +368,7 @@ test.each<[string, Case]>([
   ],
 ])('A Secret waits and names its successor if %s', (_, given) => {
   const [verdict] = decide(['secret'], given).values();
-  expect(verdict).toMatchObject({ wait: { successor: 'example.com/Password x in apps' } });
+  expect(verdict).toMatchObject({ wait: { successor: 'example.com/Login x in apps' } });
 });
 
 test('A grace begins again after a workload has used the claim, and not after a wait for an answer', () => {

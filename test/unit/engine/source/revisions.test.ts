@@ -56,3 +56,16 @@ test('A status keeps the commits of the revisions that it names, each once', () 
   };
   expect(keptCommitNotes(status, fresh ? [fresh] : [])).toEqual([fresh, old]);
 });
+
+test.each([
+  [['db/a'], ['db/b'], ['db/a', 'db/b']],
+  [['db/a'], true, true],
+  [true, ['db/a'], true],
+  [['db/a'], undefined, ['db/a']],
+] as const)('A waiting request to renew %j, and another one for %j, renew %j', (waiting, asked, both) => {
+  const decision = joinOrReplace(JSON.stringify({ id: 'first', rerender: waiting }), [], {
+    ...{ id: 'second', force: false },
+    ...(asked && { rerender: asked }),
+  });
+  expect(('join' in decision ? decision.join : decision.write).rerender).toEqual(both);
+});

@@ -102,7 +102,10 @@ test('An edit of a random value stays if a sync would overwrite it, also where a
 test('An upgrade keeps a live password, but renews a certificate and a date', async () => {
   const fields = 'p: {{ randAlpha 12 }}, at: {{ now | quote }}, crt: {{ (genCA "a" 1).Cert | quote }}';
   const { values: live } = await render(secret('db', fields));
-  const { values } = await render(secret('db', fields), live, { revision: 2, isUpgrade: true });
+  const { values } = await render(secret('db', fields), live, {
+    revision: 2,
+    upgrade: { renews: [], isOfApply: false },
+  });
   expect(Object.keys(values).filter((key) => values[key] === live[key])).toEqual(['p']);
 });
 
@@ -114,7 +117,7 @@ async function upgradeOf(text: (input: string) => string, beside = '') {
   const { values, notes } = await render(
     chartOf('other'),
     { p: live['p'] ?? '' },
-    { revision: 2, isUpgrade: true },
+    { revision: 2, upgrade: { renews: [], isOfApply: false } },
   );
   return { before: live['p'] ?? '', after: values['p'] ?? '', notes };
 }
@@ -131,9 +134,8 @@ test.each<[string, (input: string) => string]>([
     'the same key in two sections',
     (v) => `smtp:\n  host: ${v}\n  password: ${v}\nadmin:\n  password: ${R}\n`,
   ],
-  ['two sections whose lines before have changed', (v) => `a: ${v}\npassword: ${R}\nb: ${v}\npassword: ${R}`],
   ['a literal hash', (v) => `database: ${v}\nhash: "${HASH}"\nkey: ${R}\n`],
-  ['a line of JSON', (v) => `{"host":"${v}","key":"${R}","db":{"user":"${v}","key":"${R}"}}`],
+  ['a line of JSON', (v) => `{"host":"${v}","key":"${R}","db":{"user":"${v}","password":"${R}"}}`],
   ['a URL with another user', (v) => `pg://${v}:${R}@${v}:5432/shop`],
   ['a line of htpasswd', (v) => `{{ htpasswd "${v}" (randAlphaNum 24) }}`],
   ['a UUID', (v) => `${v}-id={{ uuidv4 }}`],
@@ -181,11 +183,41 @@ test('A new section gets a new password, and an upgrade stops if it cannot tell 
   await expect(upgradeOf(renamed)).rejects.toThrow('so the upgrade would replace it');
 });
 
+test('An upgrade stops if a field occurs twice and what names it changes, as when a user is replaced', async () => {
+  const twice = (v: string) => `a: ${v}\npassword: ${R}\nb: ${v}\npassword: ${R}`;
+  const inJson = (v: string) => `{"host":"${v}","key":"${R}","db":{"user":"${v}","key":"${R}"}}`;
+  for (const text of [twice, inJson]) await expect(upgradeOf(text)).rejects.toThrow('secret/db/p --rerender');
+});
+
+const SHARED = (key: string) =>
+  `{{ $key := ${key} }}${secret('db', `p: ${R}, key: {{ $key }}, url: "https://web/?key={{ $key }}", api: "sk-${R}"`)}`;
+
+test('A key that was fixed and is now random stops an upgrade, until it is renewed with all that repeats it', async () => {
+  const { values: live } = await render(SHARED('"changeme"'));
+  const fixed = { 'db/key': 'changeme', 'db/url': live['url'] ?? '' };
+  const upgrade = (...renews: string[]) =>
+    render(SHARED('randAlpha 24'), live, { revision: 2, upgrade: { renews, isOfApply: false }, fixed });
+  await expect(upgrade()).rejects.toThrow('release sync NAME secret/db/key secret/db/url --rerender');
+  await expect(upgrade('db/typo')).rejects.toThrow('nothing to renew');
+  const { values } = await upgrade('db/key');
+  expect(values['key']).toMatch(/^\w{24}$/);
+  expect(values).toEqual({ ...live, key: values['key'], url: `https://web/?key=${values['key']}` });
+});
+
+test('Only the keys of a mixed Secret that the input gives count as fixed', async () => {
+  const { output } = await render(SHARED('"changeme"'));
+  const { origins } = await render(SHARED('"changeme"'), undefined, { secretsIn: output });
+  expect(origins?.steadySecrets.sort()).toEqual(['db/key', 'db/url']);
+});
+
 test('A Job gets a new random name, although a Secret keeps that value', async () => {
   const job = '---\n{apiVersion: batch/v1, kind: Job, metadata: {name: "migrate-{{ $id }}"}}';
   const template = `{{ $id := randAlpha 12 | lower }}${secret('db', 'p: {{ $id }}')}${job}`;
   const first = await render(template);
-  const second = await render(template, first.values, { revision: 2, isUpgrade: true });
+  const second = await render(template, first.values, {
+    revision: 2,
+    upgrade: { renews: [], isOfApply: false },
+  });
   expect([second.values, second.names[1] === first.names[1]]).toEqual([first.values, false]);
 });
 
@@ -194,7 +226,7 @@ test('The keys that a chart looks up or generates are told from those of its inp
     KEEPS + secret('web', 'token: {{ randAlpha 12 }}, hash: {{ bcrypt "fixed" }}') + secret('plain', 'a: b');
   const { output } = await render(template);
   expect((await render(template, undefined, { secretsIn: output })).origins).toEqual({
-    ...{ lookedUp: ['db/p'], random: ['web/token'], steadySecrets: ['plain'] },
+    ...{ lookedUp: ['db/p'], random: ['web/token'], steadySecrets: ['plain', 'db/user', 'web/hash'] },
   });
 });
 
