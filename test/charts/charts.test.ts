@@ -90,7 +90,26 @@ test.for(chartsIn(process.env['CONVOY_TEST_CHARTS'] ?? ''))('$name agrees with h
     kind === 'Secret' && [...random].some((field) => field.startsWith(`Secret ${name} .data.`));
   const rest = (some: KubeObject[]) => withoutHooks(some.filter((one) => !hasClaims || !isPassword(one)));
   expect(differences(rest(left), rest(await live()), isRandom), 'the deletion').toEqual([]);
-  console.log(`${chart.name} is rendered, installed, applied again and deleted`);
+
+  // With the defaults, a deletion leaves data, which must not block the next install.
+  await removeAll(cluster, namespace, objects);
+  const values = chart.valuesFile === undefined ? [] : ['--values', chart.valuesFile];
+  const run = async (...words: string[]) => {
+    const { code, stdout, stderr } = await convoy([...words, '-n', namespace]);
+    expect(code, `${words.join(' ')}: ${stdout}${stderr}`).toBe(0);
+  };
+  const apply = () => run('apply', 'app', '-f', chart.path, ...values, '--health=false');
+  const secrets = async () =>
+    fieldsOf((await live()).filter((one) => one.kind === 'Secret' && hookOf(one) === undefined));
+  await apply();
+  const generated = await secrets();
+  await run('delete', 'app', '--yes');
+  await apply();
+  expect(
+    differing(generated, await secrets()).filter((field) => field.includes(' .data.')),
+    'the reinstall',
+  ).toEqual([]);
+  console.log(`${chart.name} is rendered, installed, applied again, deleted and installed again`);
 });
 
 async function specOf({ valuesFile }: GivenChart, archive: Buffer, releases: Releases): Promise<ReleaseSpec> {

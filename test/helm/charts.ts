@@ -21,6 +21,8 @@ export interface Shape {
   hasSchema: boolean;
   hasLookup: boolean;
   hasToken: boolean;
+  /** The Secret `keys` is data, and one of its generated keys comes and goes with `extras`. The Release then has no grace. */
+  hasKeys?: boolean;
   /** A ConfigMap prints `.Release` and `.Capabilities`. */
   hasSituation: boolean;
   /** One ServiceAccount is rendered twice. */
@@ -103,6 +105,7 @@ export function filesOf(
     'templates/settings.yaml': settingsOf(shape, version),
     'templates/db.yaml': shape.hasLookup && PASSWORD,
     'templates/token.yaml': shape.hasToken && TOKEN,
+    'templates/keys.yaml': shape.hasKeys === true && KEYS,
     'templates/situation.yaml': shape.hasSituation && SITUATION,
     'templates/twin.yaml': shape.hasTwin && TWIN,
     'templates/parts.yaml': shape.templatedCrd !== 'none' && shrinkingCrdOf(shape, group, version),
@@ -135,10 +138,13 @@ spec: {containers: [{name: a, image: a}]}
 {{ end }}
 `;
 
+/** Such a Secret goes as with helm, also without a grace. */
+const NO_DATA = '{convoy.kumodo.io/prune: enabled}';
+
 const PASSWORD = `{{ $old := lookup "v1" "Secret" .Release.Namespace (replace "app" "db" .Release.Name) }}
 apiVersion: v1
 kind: Secret
-metadata: {name: db${SUFFIX} }
+metadata: {name: db${SUFFIX}, annotations: ${NO_DATA}}
 data: {random: {{ .Values.password | b64enc | default (dig "data" "random" (randAlphaNum 20 | b64enc) $old) }}}
 `;
 
@@ -168,8 +174,19 @@ metadata: {name: twin${SUFFIX} }
 const TOKEN = `{{ $token := randAlphaNum 20 }}
 apiVersion: v1
 kind: Secret
-metadata: {name: token${SUFFIX} }
+metadata: {name: token${SUFFIX}, annotations: ${NO_DATA}}
 stringData: {random: "{{ $token }}", url: "db://app:{{ $token }}@{{ .Values.color }}/shop"}
+`;
+
+const KEYS = `apiVersion: v1
+kind: Secret
+metadata: {name: keys${SUFFIX} }
+stringData:
+  main: {{ randAlpha 20 }}
+  {{- if .Values.extras }}
+  extra: {{ randAlpha 20 }}
+  file: "PASSWORD={{ randAlpha 20 }}\\nHOST=db"
+  {{- end }}
 `;
 
 function settingsOf({ keep, hasSubchart }: Shape, version: number): string {

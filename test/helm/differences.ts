@@ -26,6 +26,8 @@ export const DIFFERENCES: readonly Difference[] = [
       'deletes it',
       'keeps it, unless `prune.grace` is set',
     ],
+    explains: ({ fact, convoy, past }) =>
+      fact === 'generated keys' && past.at(-1)?.step.is === 'delete' && convoy === past.at(-2)?.facts[fact],
   },
   {
     row: [

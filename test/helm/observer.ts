@@ -1,5 +1,5 @@
 import type { ApiObject } from '../controlplane/apiAccess.ts';
-import { groupIn, type Place } from './sides.ts';
+import { groupIn, pathOf, type Place } from './sides.ts';
 
 /** What a step has left, as facts such as `Secret db isNew`. */
 export type Facts = Record<string, unknown>;
@@ -90,6 +90,7 @@ export class Observer {
     const runs = [...this.#runs.values()].sort((a, b) => a.at - b.at).slice(this.#reportedRuns);
     this.#reportedRuns += runs.length;
     facts['hooks that ran'] = runs.map(({ name }) => name).join(' ');
+    facts['generated keys'] = Object.keys(await this.keys()).join(' ');
     if (sequence.shape.hasCrd) {
       const { versions = [] } = (await cluster.api.must('GET', this.#crd('things')))['spec'] as Spec;
       facts['fields of the CRD'] = Object.keys(versions[0]?.schema.openAPIV3Schema.properties ?? {}).length;
@@ -102,6 +103,13 @@ export class Observer {
       facts['fields of the templated CRD'] = Object.keys(properties ?? {}).length;
     }
     return facts;
+  }
+
+  /** The values of the Secret `keys`. */
+  async keys(): Promise<Record<string, string>> {
+    const { cluster, target } = this.#place;
+    const { body } = await cluster.api.request('GET', pathOf(target, 'secrets/keys'));
+    return (body['data'] ?? {}) as Record<string, string>;
   }
 
   async end(): Promise<void> {

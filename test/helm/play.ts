@@ -41,6 +41,7 @@ async function play(cluster: Cluster, sequence: Sequence): Promise<string[]> {
         .map((fact) => ({ fact, helm: helm.facts[fact], convoy: convoy.facts[fact], past, sequence }))
         .filter((one) => one.helm !== one.convoy && !DIFFERENCES.some(({ explains }) => explains?.(one)))
         .map((one) => `${one.fact}: helm ${JSON.stringify(one.helm)}, Convoy ${JSON.stringify(one.convoy)}`);
+      found.push(...(await judged.replacedKeys(step)));
       if ((helm.failure === '') !== (convoy.failure === ''))
         found.push(`helm: ${helm.failure || 'ok'}; Convoy: ${convoy.failure || 'ok'}`);
       const story = past.map(({ step }) => ('outcome' in step ? `${step.is} (${step.outcome})` : step.is));
@@ -58,6 +59,8 @@ class Side {
   readonly #convoy: Convoy | undefined;
   readonly #observer: Observer;
   readonly #takeover: number;
+  /** The first value of each generated key in this installation. */
+  readonly #keys = new Map<string, string>();
 
   static async open(cluster: Cluster, sequence: Sequence, tool: 'helm' | 'convoy'): Promise<Side> {
     const namespace = await createNamespace(cluster.api, tool);
@@ -84,6 +87,15 @@ class Side {
     if (tool === this.#helm && (failure === '') !== (!('outcome' in step) || step.outcome === 'ok'))
       throw new NoVerdict(`helm has not done what step ${index} expects: ${failure}`);
     return { failure, facts: await this.#observer.facts('input' in step ? idOf(step.input) : 'none') };
+  }
+
+  /** Convoy promises what helm does not: a key has one value, also after it was dropped, and after a deletion. */
+  async replacedKeys(step: Step): Promise<string[]> {
+    const isElsewhere = ['other name', 'other namespace', 'emptied target'].includes(step.is);
+    if (isElsewhere || this.#helm.isLeaving) this.#keys.clear();
+    return Object.entries(await this.#observer.keys())
+      .filter(([key, value]) => this.#keys.getOrInsert(key, value) !== value)
+      .map(([key]) => `the key ${key} has lost its value`);
   }
 
   async close(): Promise<void> {

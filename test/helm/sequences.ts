@@ -52,7 +52,8 @@ export interface Sequence {
 export function drawSequence(seed: number): Sequence {
   const chance = chanceOf(seed);
   const { is, one } = chance;
-  const shape = drawShape(chance);
+  // It has a chance of its own, so that the other choices keep their seeds.
+  const shape = { ...drawShape(chance), hasKeys: chanceOf(seed + 0x2545f491).is(0.6) };
   const rollsBack = is(0.5);
   const helm = { driver: one(['secret', 'configmap']), hasBuildMetadata: is(0.3), isPending: is(0.3) };
   return {

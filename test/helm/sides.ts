@@ -164,7 +164,7 @@ export class Convoy implements Tool {
         helm: { ...given, releaseName: `app${target.suffix}`, set },
         deleteHooks: true,
       },
-      syncPolicy: { prune: { orphaned: true, grace: '0s' } },
+      syncPolicy: { prune: { orphaned: true, ...(sequence.shape.hasKeys !== true && { grace: '0s' }) } },
       healthAssessment: { deadline: input.values.failing === 'pods' ? '1s' : '1h' },
       failurePolicy: { rollback: sequence.rollsBack ? 'OnReleaseFailure' : 'Never' },
     };

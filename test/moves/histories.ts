@@ -7,6 +7,8 @@ export interface Commit {
   tree: Tree;
   /** What a user does to a Release before the commit. */
   hold?: { folder: Folder; by: 'suspend' | 'pin' };
+  /** The Release that a user deletes before the commit. It is then created again. */
+  reinstalled?: Folder;
   /** Whether the next commit comes as soon as one Release has seen this one. */
   isHasty: boolean;
   /** The objects and Releases that no Release has wanted for a while. Only data and what a workload uses outlast that. */
@@ -19,6 +21,25 @@ export interface Commit {
  */
 export function drawHistory(seed: number, { isPlain = false } = {}): Commit[] {
   return new Author(chanceOf(seed), isPlain ? undefined : chanceOf(seed + 0x5f3759df)).history();
+}
+
+/** The same, and a generated key of the database comes and goes. A user may also delete the Release that has it, and create that again. */
+export function drawHistoryWithKeys(seed: number): Commit[] {
+  const { is } = chanceOf(seed + 0x2545f491);
+  const [install, ...later] = drawHistory(seed) as [Commit, ...Commit[]];
+  const { folders, things } = install.tree;
+  const home = things.find(({ name }) => name === DATABASE.secret)?.folder;
+  const reinstalled = folders.find(({ name }) => name === home);
+  const isAlone = reinstalled?.parent !== SET && folders.every(({ parent }) => parent !== home);
+  if (reinstalled !== undefined && isAlone && is(0.7)) {
+    const own = thingsOf(install.tree).filter(({ folder }) => folder === home);
+    const unwanted = [reinstalled, ...own].map(({ name }) => name);
+    later.unshift({ ...structuredClone(install), what: `reinstall ${reinstalled.name}`, reinstalled });
+    for (const commit of later) commit.unwanted.push(...unwanted);
+  }
+  install.tree.hasReplica = true;
+  for (const commit of later) commit.tree.hasReplica = is(0.5);
+  return [install, ...later];
 }
 
 /** What a commit does, and the folder that gets objects by it. Undefined if it is not possible. */

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { expect } from 'vitest';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -12,8 +13,17 @@ import { Repository } from '../sources/repository.ts';
 import type { useConvoy } from '../integration/plugin/plugin.ts';
 import { releasesPath } from '../support/releases.ts';
 import type { Commit } from './histories.ts';
-import { COLLECTIONS, filesOf, rootsOf, SET, type Site, thingsOf, type Tree } from './repository.ts';
-import { isData, type Live, mayStay, Truths } from './truths.ts';
+import {
+  COLLECTIONS,
+  filesOf,
+  type Folder,
+  rootsOf,
+  SET,
+  type Site,
+  thingsOf,
+  type Tree,
+} from './repository.ts';
+import { hasKeysOfGit, isData, type Live, mayStay, Truths } from './truths.ts';
 
 type Convoy = ReturnType<typeof useConvoy>;
 
@@ -62,7 +72,7 @@ function textOf({ what, tree, hold, isHasty }: Commit): string {
       `${parent ?? ''}${isGated ? '|' : '/'}${name}${isChart ? '(chart)' : ''}${hasTypo ? '(typo)' : ''}`,
   );
   const things = tree.things.map(({ name, folder }) => `${folder}:${name.slice('thing-'.length)}`);
-  const state = `${folders.join(' ')}; ${things.join(' ')}; grace ${tree.grace ?? 'none'}`;
+  const state = `${folders.join(' ')}; ${things.join(' ')}; grace ${tree.grace ?? 'none'}${tree.hasReplica === true ? '; replica' : ''}`;
   return `${hold ? `${hold.by} ${hold.folder.name}, ` : ''}${what}${isHasty ? ', hastily' : ''}: ${state}`;
 }
 
@@ -92,15 +102,27 @@ class Play {
     commit: Commit,
     { isFirst, isLast }: { isFirst: boolean; isLast: boolean },
   ): Promise<string[]> {
-    const { tree, hold, isHasty } = commit;
+    const { tree, hold, isHasty, reinstalled } = commit;
     if (hold !== undefined) await this.#hold(hold);
+    if (reinstalled !== undefined) await this.#delete(reinstalled);
     await this.#repository.git('rm', '-r', '--quiet', '--ignore-unmatch', '.');
     const id = await this.#repository.commit(filesOf(tree, this.#site));
-    if (!isFirst && !isLast) await this.#untilCalm(isHasty ? id : undefined);
+    const isBetween = !isFirst && !isLast && reinstalled === undefined;
+    if (isBetween) await this.#untilCalm(isHasty ? id : undefined);
     await this.#runPipeline(tree);
-    if (!isFirst && !isLast) return this.#truths.lossesAfter(commit, await this.#live());
+    if (isBetween) return this.#truths.lossesAfter(commit, await this.#live());
     const faults = await this.#untilLikeGit(commit, id, false);
     return isLast && faults.length === 0 ? await this.#untilLikeGit(commit, id, true) : faults;
+  }
+
+  /** The parent or the pipeline creates the Release again. */
+  async #delete({ name, home }: Folder): Promise<void> {
+    const path = releasesPath(this.#site.namespaces[home] ?? '');
+    const { metadata } = await this.#cluster.api.must('DELETE', `${path}/${name}`);
+    await expect
+      .poll(async () => (await this.#releases()).some((one) => one.metadata.uid === metadata.uid))
+      .toBe(false);
+    this.#applied.delete(name);
   }
 
   /** Does what the statuses and `doctor` advise, but spares the passwords of a claim that stays. */
@@ -237,6 +259,7 @@ class Play {
         ...[...wanted]
           .filter(([name]) => !isAsWanted(name, live))
           .map(([name, owner]) => `${name} is not of ${owner}`),
+        ...(hasKeysOfGit(last, live) ? [] : ['the keys of the database are not those of Git']),
         ...releases.filter((one) => !isDone(one)).map(({ metadata }) => `${metadata.name} is not done`),
       ];
       if (losses.length > 0) return losses;

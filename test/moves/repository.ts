@@ -24,6 +24,9 @@ export const SET = 'apps';
 /** The names of a workload, the claim that it mounts, and the Secret that it reads. A chart generates the password. */
 export const DATABASE = { workload: 'thing-db', claim: 'thing-db-data', secret: 'thing-db-login' };
 
+/** The key that comes and goes with `hasReplica`. */
+export const REPLICA = 'replica';
+
 /** The names of a workload without a claim, and of the generated key with which it encrypts the data of the database. */
 export const WEB = { workload: 'thing-web', key: 'thing-web-key' };
 
@@ -48,6 +51,8 @@ export interface Tree {
   things: Thing[];
   /** `prune.grace` of all Releases. */
   grace: string | undefined;
+  /** The Secret of the database has a second generated key. */
+  hasReplica?: boolean;
 }
 
 export interface Site {
@@ -145,13 +150,16 @@ export function thingsOf({ folders, things }: Tree): Thing[] {
 }
 
 /** The password is made once and then looked up, as in many public charts. */
-function passwordIn({ namespaces: [namespace = ''] }: Site, name: string): string {
+function passwordIn({ namespaces: [namespace = ''] }: Site, name: string, hasReplica: boolean): string {
+  const lines = ['password', ...(hasReplica ? [REPLICA] : [])].map(
+    (key) =>
+      `  ${key}: {{ dig "data" "${key}" (randAlpha 12 | b64enc) (lookup "v1" "Secret" "${namespace}" "${name}") }}\n`,
+  );
   return `apiVersion: v1
 kind: Secret
 metadata: {name: ${name}, namespace: ${namespace}}
 data:
-  password: {{ dig "data" "password" (randAlpha 12 | b64enc) (lookup "v1" "Secret" "${namespace}" "${name}") }}
-`;
+${lines.join('')}`;
 }
 
 export function filesOf(tree: Tree, site: Site): Record<string, string> {
@@ -164,7 +172,7 @@ export function filesOf(tree: Tree, site: Site): Record<string, string> {
     const isChart = tree.folders.some((one) => one.name === thing.folder && one.isChart);
     const text =
       thing.name === DATABASE.secret || (thing.name === WEB.key && isChart)
-        ? passwordIn(site, thing.name)
+        ? passwordIn(site, thing.name, thing.name === DATABASE.secret && tree.hasReplica === true)
         : sourceOf(manifestOf(thing, site));
     put(thing.folder, thing.name, text);
   }

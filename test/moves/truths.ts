@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Commit } from './histories.ts';
-import { DATABASE, thingsOf, WEB } from './repository.ts';
+import { DATABASE, REPLICA, thingsOf, WEB } from './repository.ts';
 
 /** The objects and Releases of a history on the cluster, by name. */
 export type Live = ReadonlyMap<string, KubeObject>;
@@ -27,8 +27,10 @@ export class Truths {
       const { uid, deletionTimestamp } = live.get(name)?.metadata ?? {};
       return uid !== this.#first.get(name)?.metadata.uid || deletionTimestamp !== undefined;
     };
-    const hasOtherValue = (name: string) =>
-      new Set([live, this.#first].map((all) => JSON.stringify(all.get(name)?.['data']))).size > 1;
+    const hasOtherValue = (name: string) => {
+      const [now, first] = [valuesOf(live.get(name)), valuesOf(this.#first.get(name))];
+      return now['password'] !== first['password'] || (REPLICA in now && now[REPLICA] !== first[REPLICA]);
+    };
     const inGit = [...things, ...tree.folders].map(({ name }) => name);
     const late = [...unwanted, ...(unwanted.includes(DATABASE.claim) ? Object.values(WEB) : [])];
     const wanted = inGit.filter((name) => !late.includes(name));
@@ -52,6 +54,16 @@ export class Truths {
   }
 }
 
+function valuesOf(secret: KubeObject | undefined): Record<string, string> {
+  return (secret?.['data'] ?? {}) as Record<string, string>;
+}
+
+/** Whether the Secret of the database has the second key exactly if Git has it. */
+export function hasKeysOfGit({ tree }: Commit, live: Live): boolean {
+  const isInGit = tree.things.some(({ name }) => name === DATABASE.secret);
+  return !isInGit || REPLICA in valuesOf(live.get(DATABASE.secret)) === (tree.hasReplica === true);
+}
+
 /** Whether an object that has left Git may be on the cluster before the team deletes its data. */
 export function isData(name: string, live: Live): boolean {
   const { kind, data } = live.get(name) ?? ({} as Partial<KubeObject>);
@@ -60,6 +72,7 @@ export function isData(name: string, live: Live): boolean {
 
 /** Whether an object that has left Git may be on the cluster in the end. */
 export function mayStay(name: string, live: Live): boolean {
+  if (name === `${DATABASE.secret}.convoy-parked`) return live.has(DATABASE.secret);
   const isPassword = PASSWORDS.includes(name) && isData(name, live) && live.has(DATABASE.claim);
   return isPassword || (USED.includes(name) && live.has(DATABASE.workload));
 }

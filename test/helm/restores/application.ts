@@ -60,18 +60,25 @@ export function chartOf(application: Application): string {
     `{{ if eq .Values.failure "${failure}" }}\n---\n${asText([hook('failing', phases, true)])}\n{{ end }}`;
   return [
     lookup,
-    asText([...objectsOf(application, version, '{{ $password }}'), ...hooks]),
+    asText([...objectsOf(application, version, '{{ $password }}'), ...hooks]).replace(
+      '"password":',
+      ' {{ if .Values.hasReplica }}"replica": "{{ randAlpha 20 | b64enc }}", {{ end }}"password":',
+    ),
     failing('failed migration', 'pre-install,pre-upgrade'),
     failing('failed smoke test', 'post-install,post-upgrade'),
   ].join('\n');
 }
 
-export function specOf(application: Application, number: number, failure?: Failure): object {
+export function specOf(
+  application: Application,
+  number: number,
+  { failure, hasReplica }: { failure: Failure | undefined; hasReplica: boolean },
+): object {
   const version = String(number);
   return application.isChart
     ? {
         source: { configMap: { name: 'chart' } },
-        content: { type: 'helm', helm: { values: { version, failure: failure ?? '' } } },
+        content: { type: 'helm', helm: { values: { version, hasReplica, failure: failure ?? '' } } },
       }
     : {
         source: { inline: asText(objectsOf(application, version, btoa('in-the-manifest'))) },

@@ -4,6 +4,8 @@
 export interface Sight {
   version: string;
   password: string;
+  /** A second generated key, which only some versions have. */
+  replica: string | undefined;
   /** The keys of the ConfigMap, and those of the Secret. */
   settings: string[];
   secrets: string[];
@@ -16,6 +18,7 @@ export interface Data {
   /** The versions whose upgrade hooks have run on it. */
   migrated: string[];
   password: string;
+  replica: string | undefined;
   /** Whether it is encrypted with a key that the application has put into its Secret. */
   hasKey: boolean;
 }
@@ -26,17 +29,18 @@ export function judge(
   sight: Sight,
   { hasInstallHook }: { hasInstallHook: boolean },
 ): { data: Data; findings: string[] } {
-  const { version, password, hooks, isPinned } = sight;
+  const { version, password, replica, hooks, isPinned } = sight;
   const isSeeded = hooks.some(({ name }) => name === 'seed');
   const inTime = hooks.filter(({ name, isLate }) => name === 'migrate' && !isLate);
   const migrations = isPinned ? [] : inTime.map((one) => one.version);
-  const known = before ?? { migrated: [], password, hasKey: false };
-  const data = { ...known, migrated: [...known.migrated, ...migrations] };
+  const known = before ?? { migrated: [], password, replica, hasKey: false };
+  const data = { ...known, replica: known.replica ?? replica, migrated: [...known.migrated, ...migrations] };
   const broken = {
     'an install hook has run over data': before !== undefined && isSeeded,
     'no install hook has run, although there is no data': before === undefined && hasInstallHook && !isSeeded,
     [`version ${version} runs before its upgrade hooks`]: !isPinned && !data.migrated.includes(version),
     'the password is not that of the data': password !== data.password,
+    'the key of the replica is not that of the data': replica !== undefined && replica !== data.replica,
     "the application's key is lost": data.hasKey && !sight.secrets.includes('key'),
   };
   return { data, findings: Object.keys(broken).filter((promise) => broken[promise]) };

@@ -58,6 +58,9 @@ class Team {
   #version = 0;
   #latest = 0;
   #isPinned = false;
+  /** The versions that lack the key of the replica, and whether the next one does. */
+  readonly #withoutReplica = new Set<number>();
+  #dropsReplica = false;
   /** Whether the step brings all back as it was. */
   #isQuiet = false;
   /** A hook of the version in the spec fails whenever it runs. */
@@ -86,6 +89,8 @@ class Team {
     if (sight.isPinned !== this.#isPinned) findings.push('the pin is not as the team has left it');
     if (!sight.isPinned && sight.version !== String(this.#version))
       findings.push(`version ${sight.version} runs`);
+    const hasReplica = this.#application.isChart && !this.#withoutReplica.has(Number(sight.version));
+    if ((sight.replica !== undefined) !== hasReplica) findings.push('the keys are not those of the version');
     if (isQuiet && sight.hooks.length > 0) findings.push('a hook has run again');
     if (sight.settings.length > 2) findings.push('a field of an earlier version stays');
     return findings;
@@ -94,6 +99,18 @@ class Team {
   readonly #steps: Record<Deed | Disaster | 'install', () => Promise<unknown>> = {
     install: () => this.#install((this.#latest += 1)),
     upgrade: () => this.#upgrade(undefined),
+    'dropped key': () => {
+      this.#dropsReplica = true;
+      return this.#upgrade(undefined);
+    },
+    'returning key': () => {
+      this.#dropsReplica = false;
+      return this.#upgrade(undefined);
+    },
+    'deletion, and a reinstall': async () => {
+      await this.#remove();
+      await this.#deploy(this.#version, { isNew: !this.#application.isChild });
+    },
     'failed migration': () => this.#upgrade('failed migration'),
     'failed smoke test': () => this.#upgrade('failed smoke test'),
     rollback: async () => {
@@ -126,7 +143,7 @@ class Team {
       await this.#lose();
       await restore(
         this.#releases.cluster,
-        this.#only(({ metadata }) => /^(?:db$|data)/.test(metadata.name)),
+        this.#only(({ metadata }) => /^(?:db$|db\.|data)/.test(metadata.name)),
       );
       this.#isPinned = false;
       await this.#install(this.#version);
@@ -142,7 +159,7 @@ class Team {
     'kubectl steps without data': async () => {
       await this.#lose();
       await this.#createByKubectl(
-        this.#only(({ metadata }) => !/^(?:db$|data|settings)/.test(metadata.name)),
+        this.#only(({ metadata }) => !/^(?:db$|db\.|data|settings)/.test(metadata.name)),
       );
       this.#returnToBackup();
       this.#data = undefined;
@@ -156,19 +173,13 @@ class Team {
     },
     'removal, and a fresh start': async () => {
       const { api } = this.#releases.cluster;
-      const { isChild } = this.#application;
-      const without = {
-        source: { inline: configMapYaml('other') },
-        syncPolicy: { prune: { orphaned: true } },
-      };
-      await (isChild ? this.#releases.patch({ spec: without }, 'parent') : this.#releases.deleteAndWait());
-      await api.waitForGone(releasesPath(this.#releases.namespace), 'app');
+      await this.#remove();
       const claims = `/api/v1/namespaces/${this.#target}/persistentvolumeclaims`;
       await api.must('DELETE', claims);
       for (const name of ['data', 'data-web-0']) await api.waitForGone(claims, name);
       this.#data = undefined;
       this.#isPinned = false;
-      await this.#deploy(this.#version, { isNew: !isChild });
+      await this.#deploy(this.#version, { isNew: !this.#application.isChild });
     },
     'rebuild, and then Velero': async () => {
       await this.#lose();
@@ -181,8 +192,18 @@ class Team {
     },
   };
 
+  /** A user deletes the Release, or removes it from its parent. */
+  async #remove(): Promise<void> {
+    const without = { source: { inline: configMapYaml('other') }, syncPolicy: { prune: { orphaned: true } } };
+    await (this.#application.isChild
+      ? this.#releases.patch({ spec: without }, 'parent')
+      : this.#releases.deleteAndWait());
+    await this.#releases.cluster.api.waitForGone(releasesPath(this.#releases.namespace), 'app');
+  }
+
   async #upgrade(failure: Failure | undefined): Promise<void> {
     this.#failure = failure;
+    if (this.#dropsReplica) this.#withoutReplica.add(this.#latest + 1);
     await this.#deploy((this.#latest += 1));
     await this.#releases.patch({ spec: { pin: null } });
     this.#isPinned = false;
@@ -200,7 +221,8 @@ class Team {
   async #deploy(version: number, { isNew = false } = {}): Promise<void> {
     this.#version = version;
     const { isChild } = this.#application;
-    const own = { ...specOf(this.#application, version, this.#failure), targetNamespace: this.#target };
+    const values = { failure: this.#failure, hasReplica: !this.#withoutReplica.has(version) };
+    const own = { ...specOf(this.#application, version, values), targetNamespace: this.#target };
     const child = { apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'app' }, spec: own };
     const spec = (isChild ? { source: { inline: JSON.stringify(child) } } : own) as Release['spec'];
     const name = isChild ? 'parent' : 'app';
@@ -309,6 +331,7 @@ class Team {
     return {
       version: inPod(web, 'args/0'),
       password: atob(valueAt(db, '/data/password') as string),
+      replica: valueAt(db, '/data/replica') as string | undefined,
       settings: Object.keys(settings['data'] as object),
       secrets: Object.keys(db['data'] as object),
       hooks: fresh.map((job) => ({

@@ -26,7 +26,15 @@ const FAILURES = ['failed migration', 'failed smoke test'] as const;
 
 export type Failure = (typeof FAILURES)[number];
 export type Disaster = (typeof OF_ALL)[number] | (typeof OF_TARGET)[number] | (typeof OF_RELEASE)[number];
-export type Deed = 'upgrade' | 'rotation' | 'rollback' | 'key of the application' | 'backup' | Failure;
+type OfKeys = 'dropped key' | 'returning key' | 'deletion, and a reinstall';
+export type Deed =
+  | 'upgrade'
+  | 'rotation'
+  | 'rollback'
+  | 'key of the application'
+  | 'backup'
+  | OfKeys
+  | Failure;
 
 export interface Story {
   application: Application;
@@ -62,4 +70,18 @@ export function drawStory(seed: number): Story {
   const since = is(0.5) && !loss.includes('rebuild') ? one(deeds) : [];
   const after = loss.includes('rebuild') ? [] : one<Deed[]>([['upgrade'], ['rollback', 'upgrade'], ...deeds]);
   return { application, steps: [...before, 'backup', ...since, loss, ...after] };
+}
+
+/** The same story, in which a chart may first drop a generated key, be deleted and installed again, and have the key again in the end. */
+export function drawStoryWithKeys(seed: number): Story {
+  const { application, steps } = drawStory(seed);
+  const { is } = chanceOf(seed + 0x2545f491);
+  // If a user's deletion leaves only the claims of templates, the next install runs its hooks, as with Helm.
+  const reinstalls = (application.isChild || !application.hasClaimTemplate) && is(0.5);
+  const drops = application.isChart && !steps.includes('rebuild, and then Velero') && is(0.7);
+  const first: Deed[] = [
+    ...(drops ? (['dropped key'] as const) : []),
+    ...(reinstalls ? (['deletion, and a reinstall'] as const) : []),
+  ];
+  return { application, steps: [...first, ...steps, ...(drops ? (['returning key'] as const) : [])] };
 }

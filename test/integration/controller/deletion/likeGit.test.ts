@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { useAuditedCluster } from '../../../controlplane/fixture.ts';
-import { drawHistory } from '../../../moves/histories.ts';
+import { drawHistory, drawHistoryWithKeys } from '../../../moves/histories.ts';
 import { faultsIn } from '../../../moves/play.ts';
 import { repeats, SEED, sized } from '../../../support/size.ts';
 import { useOwnController } from '../../../support/useController.ts';
@@ -27,14 +27,14 @@ const WIDE = sized<number[]>({
   long: [3012, 3015, 3016, 6038, 887_478_220, 887_478_270, 887_478_327],
 });
 const seeds = [...drawn, ...FIXED, ...WIDE];
+const historyOf = (seed: number) =>
+  drawn.includes(seed) ? drawHistoryWithKeys(seed) : drawHistory(seed, { isPlain: FIXED.includes(seed) });
 const groups = [...Map.groupBy(seeds, (_, index) => Math.floor(index / AT_ONCE)).values()];
 
 test.each(groups)(
   'What is in Git keeps its UID, and all else goes, from the seed %i on',
   async (...group) => {
-    const results = await Promise.allSettled(
-      group.map((seed) => faultsIn(cluster, convoy, drawHistory(seed, { isPlain: FIXED.includes(seed) }))),
-    );
+    const results = await Promise.allSettled(group.map((seed) => faultsIn(cluster, convoy, historyOf(seed))));
     const lines = results.flatMap((result, index) => {
       const faults = result.status === 'fulfilled' ? result.value : [String(result.reason)];
       return faults.length === 0 ? [] : [`seed ${group[index]}: ${faults.join('\n  ')}`];
