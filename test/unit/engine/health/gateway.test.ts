@@ -131,3 +131,46 @@ describe('BackendTLSPolicy', () => {
 describe('ReferenceGrant', () => {
   decides(API, 'ReferenceGrant', [['existing', {}, 'Healthy', 'exists']]);
 });
+
+describe('A route whose controller does not repeat the reference exactly', () => {
+  const of = (refs: object[], ...parents: object[]): Parts => ({
+    spec: { parentRefs: refs.map((ref) => ({ name: 'a', ...ref })) },
+    status: { parents },
+  });
+  const answer = (ref: object, said = yes('Accepted')) => ({
+    parentRef: { name: 'a', ...ref },
+    conditions: [said],
+  });
+  const service = (group: string) => ({ group, kind: 'Service' });
+  const [http, https] = [{ port: 80 }, { port: 443 }];
+  const earlier = yes('Accepted', { observedGeneration: 1 });
+  decides(API, 'HTTPRoute', [
+    ['the group core for ""', of([service('')], answer(service('core'))), 'Healthy', 'accepted'],
+    ['the group "" for core', of([service('core')], answer(service(''))), 'Healthy', 'accepted'],
+    ['another group', of([service('')], answer(service('example.com'))), 'Progressing', '1 parent'],
+    ['no port', of([https], answer({})), 'Healthy', 'accepted'],
+    ['no port for two ports', of([http, https], answer({})), 'Healthy', 'accepted'],
+    [
+      'no port, and rejected',
+      of([https], answer({}, no('Accepted', 'NoMatchingParent'))),
+      'Degraded',
+      'NoMatchingParent',
+    ],
+    ['no port, and outdated', of([https], answer({}, earlier)), 'Progressing', 'earlier generation'],
+    [
+      'no port, beside an outdated answer',
+      of([https], answer(https, earlier), answer({})),
+      'Healthy',
+      'accepted',
+    ],
+    [
+      'an outdated answer without a port',
+      of([https], answer({}, earlier), answer(https)),
+      'Healthy',
+      'accepted',
+    ],
+    ['another port', of([https], answer(http)), 'Progressing', '1 parent'],
+    ['one of two ports', of([http, https], answer(http)), 'Progressing', '1 parent'],
+    ['a port that the reference lacks', of([{}], answer(http)), 'Progressing', '1 parent'],
+  ]);
+});
