@@ -30,7 +30,8 @@ const STUCK = new Set([
 
 export const pod = byPhase({
   Succeeded: () => healthy('all containers completed successfully'),
-  Failed: ({ status }) => degraded(phrases(status.text('reason'), status.text('message')) || ended(status)),
+  Failed: (subject) =>
+    degraded(phrases(subject.status.text('reason'), subject.status.text('message')) || ended(subject)),
   Running: running,
   Pending: waiting,
   Unknown: ({ status }) =>
@@ -48,20 +49,30 @@ function running(subject: Subject): Assessment {
 function waiting(subject: Subject): Assessment {
   const { status, metadata, now } = subject;
   const ready = findCondition(status, 'Ready');
-  const stuck = containers(status).find(
+  const stuck = containers(subject).find(
     (container) => STUCK.has(reasonOf(container)) || hasCrashed(container),
   );
   if (stuck) return degradedAfter(trouble(stuck), ready?.since ?? metadata.time('creationTimestamp'), now);
 
   const scheduled = findCondition(status, 'PodScheduled');
   if (scheduled?.status === 'False') return progressing(phrases('not scheduled', explain(scheduled)));
-  const starting = containers(status).find((container) => reasonOf(container) !== '');
+  const starting = containers(subject).find((container) => reasonOf(container) !== '');
   if (starting) return progressing(trouble(starting));
   return progressing(phrases('not ready yet', ready ? explain(ready) : ''));
 }
 
-function containers(status: Fields): Fields[] {
-  return [...status.list('initContainerStatuses'), ...status.list('containerStatuses')];
+/** Leaves out sidecars if the work of the pod is over: the kubelet then stops them, and their exit codes mean nothing. */
+function containers({ spec, status }: Subject): Fields[] {
+  const [init, main] = [status.list('initContainerStatuses'), status.list('containerStatuses')];
+  const policy = spec.text('restartPolicy');
+  const isDone = (container: Fields): boolean =>
+    container.map('state').has('terminated') &&
+    (policy === 'Never' || (policy === 'OnFailure' && !hasCrashed(container)));
+  const isOver = status.text('phase') === 'Failed' || (main.length > 0 && main.every(isDone));
+  if (!isOver) return [...init, ...main];
+  const sidecars = spec.list('initContainers').filter((one) => one.text('restartPolicy') === 'Always');
+  const names = new Set(sidecars.map((one) => one.text('name')));
+  return [...init.filter((one) => !names.has(one.text('name'))), ...main];
 }
 
 /** Between two back-offs, the kubelet shows a crashed container as terminated. */
@@ -100,8 +111,8 @@ function history(container: Fields): string[] {
 }
 
 /** Describes the first container that failed, for failed pods without a reason. */
-function ended(status: Fields): string {
-  for (const container of containers(status)) {
+function ended(subject: Subject): string {
+  for (const container of containers(subject)) {
     const terminated = container.map('state').map('terminated');
     const code = terminated.integer('exitCode') ?? 0;
     if (code !== 0)

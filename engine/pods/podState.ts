@@ -1,5 +1,6 @@
 import { crashLoopOf } from './crashes.ts';
 import type { ContainerStatus, Ended, Pod, PodCondition } from './podStatus.ts';
+import { withCleanlyStoppedSidecars } from './sidecars.ts';
 
 /** The state of a pod and the reason for it. */
 export interface PodState {
@@ -44,7 +45,8 @@ const CHECKS: readonly PodCheck[] = [
  * Returns the most severe state that applies to a pod.
  * @param now without it, a container that runs between two crashes is not noticed
  */
-export function podState(pod: Pod, now?: number): PodState {
+export function podState(given: Pod, now?: number): PodState {
+  const pod = withCleanlyStoppedSidecars(given);
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
   const containers = [...initContainerStatuses, ...containerStatuses];
   for (const check of CHECKS) {

@@ -129,3 +129,26 @@ describe('Pod', () => {
     expect(assess(object('v1', 'Pod', { status }), NOW)).toMatchObject({ state: 'Degraded' });
   });
 });
+
+describe('A Pod whose sidecar was stopped', () => {
+  const ended = (name: string, exitCode: number) => ({ name, state: { terminated: { exitCode } } });
+  const of = (phase: string, main: object): Parts => ({
+    spec: { restartPolicy: 'Never', initContainers: [{ name: 'proxy', restartPolicy: 'Always' }] },
+    status: {
+      phase,
+      conditions: [notReady(600)],
+      initContainerStatuses: [ended('proxy', 143)],
+      containerStatuses: [main],
+    },
+  });
+  decides('v1', 'Pod', [
+    ['after a failure', of('Failed', ended('migrate', 1)), 'Degraded', 'container migrate'],
+    ['before the phase changes', of('Running', ended('migrate', 0)), 'Progressing', 'not ready'],
+    [
+      'while the main container runs',
+      of('Running', { name: 'migrate', state: { running: {} } }),
+      'Degraded',
+      'container proxy',
+    ],
+  ]);
+});

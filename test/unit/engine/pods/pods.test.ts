@@ -155,3 +155,46 @@ it('Ready pods say if they run another version than the failing ones', () => {
     '1 pod of another version: ready, 2 restarts',
   ]);
 });
+
+describe('The state of a pod with a sidecar', () => {
+  const ended = (name: string, exitCode: number): Container => ({
+    name,
+    restartCount: 1,
+    state: { terminated: { exitCode } },
+  });
+  const runs: Container = { name: 'migrate', state: { running: {} } };
+  const of = (phase: string, init: Container[], main: Container, restartPolicy = 'Never'): Pod => ({
+    ...pod({ phase, initContainerStatuses: init, containerStatuses: [main] }),
+    spec: { restartPolicy, initContainers: [{ name: 'proxy', restartPolicy: 'Always' }, { name: 'setup' }] },
+  });
+  const [stopped, killed] = [ended('proxy', 143), ended('proxy', 137)];
+  const done = { ...ended('migrate', 0), restartCount: 0 };
+
+  it.each<[string, Pod, object]>([
+    ['is fine after a success', of('Succeeded', [stopped], done), { severity: 'fine', restarts: 1 }],
+    ['is fine if the sidecar had to be killed', of('Succeeded', [killed], done), { severity: 'fine' }],
+    ['is not failing before the phase changes', of('Running', [stopped], done), { severity: 'starting' }],
+    [
+      'names the main container that has failed',
+      of('Failed', [stopped], ended('migrate', 1)),
+      { container: 'migrate', exitCode: 1 },
+    ],
+    [
+      'names the init container that has failed',
+      of('Failed', [stopped, ended('setup', 2)], waits('PodInitializing')),
+      { container: 'setup' },
+    ],
+    [
+      'names a sidecar that ends while the main container runs',
+      of('Running', [killed], runs),
+      { severity: 'failing', container: 'proxy' },
+    ],
+    [
+      'names a sidecar that ends in a pod that restarts',
+      of('Running', [killed], done, 'Always'),
+      { severity: 'failing', container: 'proxy' },
+    ],
+  ])('%s', (_, given, expected) => {
+    expect(podState(given, 0)).toMatchObject(expected);
+  });
+});
