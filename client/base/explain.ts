@@ -5,7 +5,9 @@ import { NameError } from '../../kube/resource.ts';
 import {
   ApiError,
   ConnectionError,
+  CredentialsWithheld,
   KubeError,
+  WITHHELD,
   withoutStatus,
   UNTRUSTED,
 } from '../../kube/transport/errors.ts';
@@ -66,6 +68,15 @@ function apiProblem(error: ApiError): CliProblem {
       hints: [
         'to find the cause: kubectl convoy doctor',
         `in an incident, a cluster administrator can repeat this command as the controller, whose writes skip the webhook: add --as ${CONTROLLER_USER}`,
+      ],
+      cause: error,
+    });
+  if (error instanceof CredentialsWithheld)
+    return new CliProblem('the API server rejected the request', {
+      why: [error.serverMessage, WITHHELD],
+      hints: [
+        'use an https:// address for the server',
+        'with kubectl proxy, check the login and the permissions of the user who runs it',
       ],
       cause: error,
     });

@@ -130,14 +130,14 @@ function select(config: Kubeconfig, options: ConnectionOptions): SelectedContext
   };
   const named = hasServer && names.cluster === '' ? {} : part(config.clusters, 'cluster', names.cluster);
   const cluster = overridden('cluster', named, overrides);
-  // A server without TLS, such as that of `kubectl proxy`, needs no user, and must not get credentials.
+  // A server without TLS, such as that of `kubectl proxy`, needs no user.
   const isPlain = /^http:/i.test(textOf(cluster['server']));
   const isAnonymous =
     names.user === '' || (isPlain && options.user === undefined && !config.users.has(names.user));
   const user = overridden('user', isAnonymous ? {} : part(config.users, 'user', names.user), overrides);
   return {
     cluster,
-    user: Object.fromEntries(Object.entries(user).filter(([field]) => !isPlain || /^as(?:-|$)/.test(field))),
+    user,
     names,
     namespace: typeof namespace === 'string' ? namespace : '',
   };

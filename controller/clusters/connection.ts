@@ -18,7 +18,15 @@ import type { ConnectionConfig } from '../../kube/transport/connection.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
 import { type AllowedNetworks, RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
 import { AnswerShare } from '../../kube/transport/answerShare.ts';
-import { ApiError, ConnectionError, isForbidden, unless, UNTRUSTED } from '../../kube/transport/errors.ts';
+import {
+  ApiError,
+  ConnectionError,
+  CredentialsWithheld,
+  isForbidden,
+  unless,
+  UNTRUSTED,
+  WITHHELD,
+} from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
@@ -299,6 +307,10 @@ function notConnected(
   if (error instanceof ConnectionError && error.cause instanceof RefusedAddressError) {
     const { reason, message } = notAllowed(access, error.cause);
     return { reason, message };
+  }
+  if (error instanceof CredentialsWithheld) {
+    const message = `${WITHHELD} (${error.serverMessage}) – use an https:// address in its Secret`;
+    return { reason: 'AccessDenied', message };
   }
   if (error instanceof ApiError && (error.status === 401 || error.status === 403)) {
     const ofGke = URL.parse(server)?.hostname.endsWith('.gke.goog') === true;

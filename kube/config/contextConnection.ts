@@ -8,6 +8,17 @@ import { InvalidProxyError, parseProxy } from '../../runtime/web/proxy.ts';
 /** An extension of a cluster in a kubeconfig: its certificate authority adds to those of the system, and does not replace them. */
 export const SYSTEM_AUTHORITIES = 'convoy.kumodo.io/system-authorities';
 
+/** The fields of a user with which it logs in. */
+const CREDENTIALS = [
+  'token',
+  'tokenFile',
+  'username',
+  'client-certificate',
+  'client-certificate-data',
+  'exec',
+  'auth-provider',
+];
+
 /** What a kubeconfig may do in this process. */
 export interface Trust {
   /** Run credential plugins. */
@@ -37,18 +48,21 @@ export async function untrustedConnection(kubeconfig: string): Promise<Connectio
  */
 export async function contextConnection(selected: SelectedContext, trust: Trust): Promise<ConnectionConfig> {
   const { cluster, user: named, namespace } = selected;
-  const server = textOf(cluster['server']);
-  // Without a scheme, kubectl uses no TLS, and therefore sends no credentials.
-  const user = server.includes('://') ? named : {};
+  const server = serverUrl(textOf(cluster['server']));
+  // As in client-go, a server without TLS gets no credentials, since anybody on the way could read them.
+  const hasTls = new URL(server).protocol === 'https:';
+  const user = hasTls ? named : {};
+  const withholdsCredentials = !hasTls && CREDENTIALS.some((field) => Boolean(named[field]));
   const caPem = await pem(cluster, 'certificate-authority', trust);
   const tlsServerName = textOf(cluster['tls-server-name']);
   const proxyUrl = textOf(cluster['proxy-url']);
-  const impersonate = impersonation(user);
+  const impersonate = impersonation(named);
   const trustsSystem = listOf(cluster['extensions']).some(
     (one) => isRecord(one) && one['name'] === SYSTEM_AUTHORITIES,
   );
   const config: ConnectionConfig = {
-    server: serverUrl(server),
+    server,
+    ...(withholdsCredentials && { withholdsCredentials }),
     ...(caPem === undefined ? {} : { caPem }),
     ...(trustsSystem && { trustsSystem }),
     ...(tlsServerName === '' ? {} : { serverName: tlsServerName }),

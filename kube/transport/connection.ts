@@ -42,6 +42,8 @@ export interface ConnectionConfig {
   password?: string;
   /** Credential plugin; takes precedence over the other credentials. */
   credentials?: Credentials;
+  /** The user has credentials, but they are left out because the server has no TLS. */
+  withholdsCredentials?: boolean;
   impersonate?: Impersonation;
   /** The namespace of the kubeconfig context. */
   namespace?: string;

@@ -61,6 +61,16 @@ export class ApiError extends KubeError {
   }
 }
 
+export const WITHHELD = 'the credentials were not sent, because the address of the server is without TLS';
+
+/** A 401 or 403 from a server that did not get the credentials of the user, because it has no TLS. */
+export class CredentialsWithheld extends ApiError {
+  constructor({ status, reason, serverMessage, details, request }: ApiError) {
+    super({ status, reason, serverMessage, request, ...(details && { details }) });
+    this.message += `; ${WITHHELD}`;
+  }
+}
+
 /**
  * No complete response: connection refused, reset or timed out, host name not found, certificate not trusted.
  */

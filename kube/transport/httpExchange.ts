@@ -6,7 +6,14 @@ import {
   impersonationHeaders,
 } from './connection.ts';
 import { credentialsOf } from './credentials.ts';
-import { ConnectionError, KubeError, ProtocolError, statusError, TooLargeError } from './errors.ts';
+import {
+  ConnectionError,
+  CredentialsWithheld,
+  KubeError,
+  ProtocolError,
+  statusError,
+  TooLargeError,
+} from './errors.ts';
 import { jsonLines, parseJson } from './jsonLines.ts';
 import { Parts } from './parts.ts';
 import {
@@ -94,6 +101,7 @@ export class HttpExchange implements Transport {
   readonly #wire: Wire;
   readonly #options: Required<ExchangeOptions>;
   readonly #credentials: Credentials;
+  readonly #withholdsCredentials: boolean;
   readonly #pathPrefix: string;
   readonly #impersonate: Impersonation | undefined;
   readonly #headers: Record<string, string | string[]>;
@@ -104,6 +112,7 @@ export class HttpExchange implements Transport {
     this.#options = { ...DEFAULTS, ...options };
     this.#pathPrefix = new URL(config.server).pathname.replace(/\/+$/, '');
     this.#credentials = credentialsOf(config, this.#options.now);
+    this.#withholdsCredentials = config.withholdsCredentials === true;
     this.#impersonate = config.impersonate;
     this.#headers = { 'user-agent': this.#options.userAgent };
   }
@@ -138,7 +147,14 @@ export class HttpExchange implements Transport {
     const content = await readBody(answer, request, { maxBytes: MAX_ERROR_BYTES, deadlineMs, share });
     if (answer.status === 401 && !renewed && (await this.#credentials.renew()))
       return await this.#exchange(request, isStream, true);
-    throw statusError(describeRequest(request), answer.status, errorBody(content.take()), answer.headers);
+    const error = statusError(
+      describeRequest(request),
+      answer.status,
+      errorBody(content.take()),
+      answer.headers,
+    );
+    const isDenied = error.status === 401 || error.status === 403;
+    throw isDenied && this.#withholdsCredentials ? new CredentialsWithheld(error) : error;
   }
 
   async #send(request: ApiRequest, isStream: boolean): Promise<WireAnswer> {
