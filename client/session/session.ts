@@ -5,6 +5,7 @@ import { contextConnection } from '../../kube/config/contextConnection.ts';
 import { kubeconfigFiles } from '../../kube/config/files.ts';
 import {
   ConfigError,
+  isEmptyInPod,
   type Kubeconfig,
   readKubeconfigFiles,
   type SelectedContext,
@@ -47,10 +48,9 @@ export async function connectionOf(
   const hasServer = options.overrides?.server !== undefined;
   const files = kubeconfigFiles(options.kubeconfig, env, { mayBeMissing: hasServer });
   const config = await readKubeconfigFiles(files);
-  const isInPod = config.clusters.size === 0 && (env['KUBERNETES_SERVICE_HOST'] ?? '') !== '';
-  const trust = { allowExec: true, allowFiles: true, files };
+  const trust = { allowExec: true, allowFiles: true, files, env };
   const connection =
-    !hasServer && (files.length === 0 || isInPod)
+    !hasServer && (files.length === 0 || isEmptyInPod(config, env))
       ? await withoutFiles(options, env)
       : await contextConnection(select(config, options), trust);
   if (/[^\t -~\x80-\xff]/.test(connection.token?.trim() ?? ''))
@@ -105,7 +105,7 @@ async function withoutFiles(
   };
   return {
     ...route,
-    ...(await contextConnection(selected, { allowExec: false, allowFiles: true, files: [] })),
+    ...(await contextConnection(selected, { allowExec: false, allowFiles: true, files: [], env })),
   };
 }
 

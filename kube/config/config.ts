@@ -7,7 +7,7 @@ import { UndiciTransport, type UndiciTransportOptions } from '../transport/undic
 import { contextConnection } from './contextConnection.ts';
 import { kubeconfigFiles } from './files.ts';
 import { inClusterConnection, SERVICE_ACCOUNT_FOLDER } from './inCluster.ts';
-import { ConfigError, readKubeconfigFiles, selectContext } from './kubeconfig.ts';
+import { ConfigError, isEmptyInPod, readKubeconfigFiles, selectContext } from './kubeconfig.ts';
 
 export interface LoadOptions {
   /**
@@ -32,8 +32,14 @@ export async function loadConfig(options: LoadOptions = {}): Promise<ConnectionC
 
   const files = kubeconfigFiles(options.kubeconfig, env);
   if (files.length > 0) {
-    const selected = selectContext(await readKubeconfigFiles(files), context);
-    return await contextConnection(selected, { allowExec, allowFiles: true, files });
+    const config = await readKubeconfigFiles(files);
+    if (context === undefined && isEmptyInPod(config, env)) return await inClusterConnection(env);
+    return await contextConnection(selectContext(config, context), {
+      allowExec,
+      allowFiles: true,
+      files,
+      env,
+    });
   }
   if (existsSync(join(SERVICE_ACCOUNT_FOLDER, 'token'))) return await inClusterConnection(env);
   throw new ConfigError(

@@ -30,6 +30,8 @@ export interface Trust {
   allowFiles: boolean;
   /** The files that it was read from, in which kubectl may renew a token. */
   files: readonly string[];
+  /** Leads to the kuberc of the user, which may limit credential plugins. */
+  env: NodeJS.ProcessEnv;
 }
 
 /**
@@ -39,7 +41,7 @@ export interface Trust {
  */
 export async function untrustedConnection(kubeconfig: string): Promise<ConnectionConfig> {
   const selected = selectContext(parseKubeconfig(kubeconfig), undefined);
-  return await contextConnection(selected, { allowExec: false, allowFiles: false, files: [] });
+  return await contextConnection(selected, { allowExec: false, allowFiles: false, files: [], env: {} });
 }
 
 /**
@@ -119,7 +121,8 @@ async function withPlugin(
     );
   // As in kubectl, other credentials of the user come first.
   if ((config.token ?? config.tokenFile ?? config.username ?? config.certPem) !== undefined) return config;
-  return await (await import('./execPlugin.ts')).execConnection(config, exec, cluster);
+  const command = await (await import('./kuberc.ts')).allowedPlugin(textOf(exec['command']), trust.env);
+  return await (await import('./execPlugin.ts')).execConnection(config, { ...exec, command }, cluster);
 }
 
 /** As in client-go, `…-data` (base64) takes precedence over the file. */

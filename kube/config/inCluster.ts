@@ -16,14 +16,18 @@ export async function inClusterConnection(
   env: NodeJS.ProcessEnv,
   folder = SERVICE_ACCOUNT_FOLDER,
 ): Promise<ConnectionConfig> {
-  const { KUBERNETES_SERVICE_HOST: host = '', KUBERNETES_SERVICE_PORT: port = '' } = env;
+  const {
+    KUBERNETES_SERVICE_HOST: host = '',
+    KUBERNETES_SERVICE_PORT: port = '',
+    POD_NAMESPACE: own = '',
+  } = env;
   if (host === '' || port === '') {
     throw new ConfigError('not in a pod: KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT are not set');
   }
   try {
     const [caPem, namespace] = await Promise.all([
       readFile(join(folder, 'ca.crt'), 'utf8'),
-      readFile(join(folder, 'namespace'), 'utf8'),
+      own || readFile(join(folder, 'namespace'), 'utf8'),
     ]);
     return {
       server: `https://${isIPv6(host) ? `[${host}]` : host}:${port}`,

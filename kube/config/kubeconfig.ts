@@ -106,6 +106,11 @@ export function selectContext(config: Kubeconfig, name = config.currentContext):
   return { cluster, user: user ?? {}, names, namespace: textOf(context['namespace']) };
 }
 
+/** Whether the service account of the pod stands in for a kubeconfig that names no cluster, as in client-go. */
+export function isEmptyInPod({ clusters }: Kubeconfig, env: NodeJS.ProcessEnv): boolean {
+  return clusters.size === 0 && (env['KUBERNETES_SERVICE_HOST'] ?? '') !== '';
+}
+
 /** kubectl reads only the first document, and of a repeated key the last value. @throws ConfigError */
 export function parseKubeconfigYaml(text: string): unknown {
   try {

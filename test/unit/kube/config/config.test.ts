@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
-import { loadConfig } from '../../../../kube/config/config.ts';
+import { explain } from '../../../../client/base/explain.ts';
+import { connect, loadConfig } from '../../../../kube/config/config.ts';
 import { inClusterConnection } from '../../../../kube/config/inCluster.ts';
 import { untrustedConnection } from '../../../../kube/config/contextConnection.ts';
 import { ConfigError } from '../../../../kube/config/kubeconfig.ts';
@@ -285,6 +286,25 @@ describe('the configuration in a pod', () => {
     });
   });
 
+  it.each([
+    ['shop', 'shop'],
+    ['', 'convoy-system'],
+  ])('with POD_NAMESPACE=%s has the namespace %s', async (given, namespace) => {
+    const folder = await folderWith({ 'ca.crt': 'CA', namespace: 'convoy-system' });
+    const env = { KUBERNETES_SERVICE_HOST: 'api.test', KUBERNETES_SERVICE_PORT: '443', POD_NAMESPACE: given };
+    expect(await inClusterConnection(env, folder)).toMatchObject({ namespace });
+  });
+
+  it('is used if the kubeconfig is empty, unless a context is named', async () => {
+    const folder = await folderWith({ empty: '', full: kubeconfig() });
+    // Without a port, the attempt ends before it reads the files of a real pod.
+    const load = (file: string, context?: string) =>
+      loadConfig({ env: { KUBECONFIG: join(folder, file), KUBERNETES_SERVICE_HOST: 'api.test' }, context });
+    await expect(load('empty')).rejects.toThrow('KUBERNETES_SERVICE_PORT');
+    await expect(load('empty', 'prod')).rejects.toThrow('no context "prod"');
+    expect(await load('full')).toMatchObject({ server: 'https://main.example.org:6443' });
+  });
+
   it('says what is missing', async () => {
     expect(await errorOf(inClusterConnection({}))).toHaveProperty(
       'message',
@@ -295,5 +315,108 @@ describe('the configuration in a pod', () => {
       'message',
       expect.stringContaining('/none/'),
     );
+  });
+});
+
+describe('a server without TLS', () => {
+  async function load(server: string, user: Record<string, unknown>) {
+    const folder = await folderWith({ config: kubeconfig({ cluster: { server }, user }), token: 'abc' });
+    return await loadConfig({ kubeconfig: join(folder, 'config'), allowExec: true });
+  }
+
+  it.each([
+    { token: 'abc' },
+    { tokenFile: 'token' },
+    { username: 'jane', password: 'abc' },
+    { exec: { command: './not-run' } },
+    { 'auth-provider': { name: 'oidc', config: { 'id-token': 'abc' } } },
+  ])('gets nothing of %j, but is still asked to impersonate', async (user) => {
+    for (const server of ['http://api.test', 'HTTP://api.test', 'api.test'])
+      expect(await load(server, { ...user, as: 'bo' })).toEqual({
+        server: expect.stringMatching(/^http:\/\/api.test$/i) as string,
+        impersonate: { user: 'bo' },
+        withholdsCredentials: true,
+      });
+  });
+
+  it('gets no token of a Cluster either', async () => {
+    const text = kubeconfig({ cluster: { server: 'http://api.test' }, user: { token: 'abc' } });
+    expect(await untrustedConnection(text)).not.toHaveProperty('token');
+  });
+
+  it.each([
+    [401, { token: 'abc' }, true],
+    [403, { token: 'abc' }, true],
+    [404, { token: 'abc' }, false],
+    [403, {}, false],
+  ])('that answers %i to the user %j is named as the cause: %s', async (code, user, isNamed) => {
+    const server = await HttpServer.start((_, response) => sendJson(response, code, status(code, '', 'no')));
+    const transport = connect(await load(server.url, user), { userAgent: 'test' });
+    onTestFinished(() => transport.close());
+    const error = await errorOf(transport.request({ method: 'GET', path: '/version' }));
+    expect(server.received.map(({ headers }) => headers.authorization)).toEqual([undefined]);
+    expect(String(error).includes('without TLS')).toBe(isNamed);
+    expect(explain(error).why.join().includes('without TLS')).toBe(isNamed);
+  });
+});
+
+describe('the policy for credential plugins in kuberc', () => {
+  const plugin = (token: string) => `#!/bin/sh\necho '{"status":{"token":"${token}"}}'`;
+  const preference = (policy?: string, allowlist?: object[]) =>
+    stringify({
+      apiVersion: 'kubectl.config.k8s.io/v1beta1',
+      kind: 'Preference',
+      credentialPluginPolicy: policy,
+      credentialPluginAllowlist: allowlist,
+    });
+  const ONLY_LOGIN = preference('Allowlist', [{ command: 'login' }]);
+
+  /** @param kuberc HOME stands for the home folder in it, and in `env` */
+  async function login(kuberc: string, command = 'login', env: Record<string, string> = {}) {
+    const home = await folderWith({
+      'bin/login': plugin('listed'),
+      'other/login': plugin('other'),
+      '.kube/config': '',
+    });
+    for (const folder of ['bin', 'other']) await chmod(join(home, folder, 'login'), 0o700);
+    const exec = { command, env: [{ name: 'PATH', value: join(home, 'other') }] };
+    await writeFile(join(home, '.kube/config'), kubeconfig({ user: { exec } }));
+    await writeFile(join(home, '.kube/kuberc'), kuberc.replace('HOME', home));
+    const { credentials } = await loadConfig({
+      allowExec: true,
+      env: { HOME: home, PATH: join(home, 'bin'), ...env },
+    });
+    return await credentials?.authorization();
+  }
+
+  it.each<[string, Parameters<typeof login>]>([
+    ['the file is empty', ['', '../bin/login']],
+    ['there is no policy', [preference(), '../bin/login']],
+    ['all are allowed', [preference('AllowAll'), '../bin/login']],
+    ['its name is listed, whatever PATH the kubeconfig sets', [ONLY_LOGIN]],
+    ['its path is listed', [preference('Allowlist', [{ command: 'HOME/bin/login' }])]],
+    ['a listed name leads to its path', [ONLY_LOGIN, '../bin/login']],
+    ['it is listed in the field name', [preference('Allowlist', [{ name: 'login' }])]],
+    ['kuberc is turned off', [preference('DenyAll'), '../bin/login', { KUBERC: 'off' }]],
+  ])('runs a plugin if %s', async (_, given) => {
+    expect(await login(...given)).toBe('Bearer listed');
+  });
+
+  it.each<[string, Parameters<typeof login>, string]>([
+    ['all are denied', [preference('DenyAll')], 'DenyAll'],
+    ['a later document denies all', [`kind: Other\n---\n${preference('DenyAll')}`], 'DenyAll'],
+    ['it only has a listed name', [ONLY_LOGIN, '../other/login'], 'add it to credentialPluginAllowlist'],
+    ['it is not in the PATH', [ONLY_LOGIN, 'login', { PATH: '' }], 'not installed'],
+    ['the list is missing', [preference('Allowlist')], 'add it to credentialPluginAllowlist'],
+    [
+      'the policy is missing',
+      [preference(undefined, [{ command: 'login' }])],
+      'needs credentialPluginPolicy',
+    ],
+    ['the policy is misspelled', [preference('denyall')], 'must be AllowAll'],
+    ['the file is invalid', ['a: ['], 'not valid YAML'],
+    ['$KUBERC does not exist', ['', 'login', { KUBERC: '/none/kuberc' }], '/none/kuberc'],
+  ])('runs no plugin if %s', async (_, given, message) => {
+    await expect(login(...given)).rejects.toThrow(message);
   });
 });
