@@ -243,7 +243,9 @@ describe('An object with the update policy Once', () => {
     });
     const healthy = await releases.until((release) => condition(release, 'Healthy')?.reason === 'AllHealthy');
     expect(healthy.status?.health).toEqual({ healthy: 1, progressing: 0, degraded: 0, unknown: 0 });
-    await patch(`${deployments}/db`, { spec: { paused: true } });
+    await patch(`${deployments}/db`, {
+      spec: { paused: true, template: { metadata: { annotations: { changed: 'yes' } } } },
+    });
     const paused = await releases.until((release) => condition(release, 'Healthy')?.status !== 'True');
     expect(condition(paused, 'Healthy')?.message).toContain('Deployment db');
     const live = await releases.find('deployments/db', '/apis/apps/v1');
