@@ -107,9 +107,12 @@ function lacksAcceptance(owner: Fields, conditions: readonly ObjectCondition[]):
   return isAttached && conditions.length > 0 && !conditions.some(({ type }) => type === 'Accepted');
 }
 
-/** If all conditions have unknown types, one that is False may mean that something is wrong. */
+/** As in kstatus, a condition of an unknown type says nothing by being False. It only counts if its message tells of a failure. */
 function notUnderstood(conditions: readonly ObjectCondition[]): Assessment[] {
-  const found = conditions.find(({ type, status }) => status === 'False' && meaningOf(type) === undefined);
+  const found = conditions.find(
+    ({ type, status, message }) =>
+      status === 'False' && meaningOf(type) === undefined && tellsFailure(message),
+  );
   return found === undefined ? [] : [finding(found, 'Unknown')];
 }
 
@@ -169,7 +172,7 @@ function whenNotTrue(condition: ObjectCondition, isSummarized: boolean): HealthS
   const isFailed = (!isSummarized || state === 'Progressing') && meaningOf(reason) === 'Degraded';
   if (isFailed || severity === 'Error') return 'Degraded';
   if (reported !== undefined || state !== undefined || isSummarized) return reported;
-  return isWaiting(reason) ? 'Progressing' : meaningOf(reason) === 'Unknown' ? 'Unknown' : undefined;
+  return isWaiting(reason) ? 'Progressing' : undefined;
 }
 
 function standsAlone({ type, status }: ObjectCondition): boolean {

@@ -210,3 +210,21 @@ describe('A Healthy result', () => {
     expect(unconfirmed(apiVersion, kind, parts)).toBeUndefined();
   });
 });
+
+describe('An object whose conditions have unknown types', () => {
+  const odd = (rest: Record<string, unknown>) => of(condition('Frobnicated', 'False', rest));
+  decides('example.com/v1', 'Widget', [
+    ['one is False', odd({}), 'Healthy', ''],
+    ['one is False for an unknown reason', odd({ reason: 'AsExpected' }), 'Healthy', ''],
+    ['one is about a part that is turned off', odd({ reason: 'Disabled' }), 'Healthy', ''],
+    ['a reason says that it waits', odd({ reason: 'Pending' }), 'Progressing', 'Pending'],
+    ['a reason reports a failure', odd({ reason: 'SyncFailed' }), 'Degraded', 'SyncFailed'],
+    ['a message reports a failure', odd({ message: 'failed to connect' }), 'Degraded', 'failed to connect'],
+    [
+      'only the message beside a reason does',
+      odd({ reason: 'Odd', message: 'failed to connect' }),
+      'Unknown',
+      'failed to connect',
+    ],
+  ]);
+});
