@@ -2,6 +2,7 @@ import { GROUP } from '../../api/group.ts';
 import { healthy, healthyByItself } from './assessment.ts';
 import { anyKind } from './anyKind.ts';
 import { argoRollout } from './argoRollout.ts';
+import { claim } from './claim.ts';
 import { readConditions } from './conditions.ts';
 import { gateway, gatewayClass, policy, route } from './gateway.ts';
 import {
@@ -11,7 +12,6 @@ import {
   ingress,
   namespace,
   persistentVolume,
-  persistentVolumeClaim,
   podDisruptionBudget,
   service,
 } from './others.ts';
@@ -59,7 +59,7 @@ const RULES: Readonly<Record<string, KindRule>> = {
   '/Pod': { judge: pod },
   'batch/Job': { judge: job },
   'batch/CronJob': { judge: cronJob },
-  '/PersistentVolumeClaim': { judge: persistentVolumeClaim },
+  '/PersistentVolumeClaim': { judge: claim },
   '/PersistentVolume': { judge: persistentVolume },
   '/Namespace': { judge: namespace },
   '/Service': { judge: service },

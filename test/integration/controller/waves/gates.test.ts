@@ -85,8 +85,7 @@ test('Without healthAssessment, no wave waits', async () => {
   expect(await releases.find('configmaps/front')).toBeDefined();
 });
 
-test('A claim that is bound on first use does not block its wave', async () => {
-  const name = releases.namespace;
+function lateClaim(name: string) {
   const storageClass = {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
@@ -104,6 +103,21 @@ test('A claim that is bound on first use does not block its wave', async () => {
       resources: { requests: { storage: '1Gi' } },
     },
   };
+  return { storageClass, claim };
+}
+
+test('A claim becomes healthy when its StorageClass, which binds on first use, comes later', async () => {
+  const { storageClass, claim } = lateClaim(releases.namespace);
+  await releases.create({ source: { inline: sourceOf(claim) }, ...ASSESSED });
+  await releases.until(
+    (release) => condition(release, 'Ready')?.message?.includes('waiting for a volume') === true,
+  );
+  await releases.cluster.api.must('POST', '/apis/storage.k8s.io/v1/storageclasses', storageClass);
+  await releases.ready('Applied');
+});
+
+test('A claim that is bound on first use does not block its wave', async () => {
+  const { storageClass, claim } = lateClaim(releases.namespace);
   const source = sourceOf(storageClass, claim, configMapIn({ wave: 1, ...GATED }, 'front'));
   await releases.create({ source: { inline: source }, ...ASSESSED });
   const done = await releases.ready('Applied');
