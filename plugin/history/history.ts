@@ -11,9 +11,10 @@ import { historyData, historyTable } from './pages.ts';
 import { asShown } from '../../client/session/controllers.ts';
 import { printable } from '../../client/text/text.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
+import { orOnlyRelease } from '../release/onlyRelease.ts';
 
-/** `release history NAME [show N | diff N M]`: lists the stored renders of a Release, shows one, or compares two. */
-export const releaseHistory: Command = async (invocation) => {
+/** `release history [NAME] [show N | diff N M]`: lists the stored renders of a Release, shows one, or compares two. */
+export const releaseHistory: Command = orOnlyRelease(async (invocation) => {
   const [word, first, second, ...more] = invocation.words;
   if (invocation.flags.showValues && word !== 'show')
     throw usageProblem('--show-values needs a version', 'add: show NUMBER');
@@ -31,7 +32,7 @@ export const releaseHistory: Command = async (invocation) => {
     `unexpected arguments ${JSON.stringify(words.join(' '))} for release history ${name}`,
     `use: kubectl convoy release history ${name} [show N | diff N M]`,
   );
-};
+}, beginsWithWord);
 
 async function list({ flags, io, name = '', paint, width }: Invocation): Promise<number> {
   const { headers } = flags;
@@ -52,4 +53,11 @@ async function list({ flags, io, name = '', paint, width }: Invocation): Promise
   if (lines.length > 0) io.stdout.write(textOf(lines));
   else io.stderr.write(`Release ${name} has no history: no version was completely applied yet.\n`);
   return 0;
+}
+
+/** A Release may be named show or diff, so the arguments after it decide. */
+function beginsWithWord(args: readonly string[]): boolean {
+  const [first, second = ''] = args;
+  if (['show', 'diff'].includes(second)) return false;
+  return (first === 'show' && args.length === 2) || (first === 'diff' && args.length === 3);
 }

@@ -8,9 +8,10 @@ import { getRelease } from '../../client/session/get.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import { withSession } from '../../client/session/session.ts';
 import { releasePage } from './statusPage.ts';
+import { orOnlyRelease } from './onlyRelease.ts';
 
-/** `release status NAME`: the status of a Release on one page. */
-export const releaseStatus: Command = async (invocation) => {
+/** `release status [NAME]`: the status of a Release on one page. */
+export const releaseStatus: Command = orOnlyRelease(async (invocation) => {
   const { flags, name = '', io, paint, width } = invocation;
   const { output } = flags;
   if (flags.watch) {
@@ -27,4 +28,4 @@ export const releaseStatus: Command = async (invocation) => {
   });
   io.stdout.write(text);
   return 0;
-};
+});

@@ -8,9 +8,10 @@ import { whileConnected } from '../cli/connected.ts';
 import { askSync } from './askSync.ts';
 import { askedData } from './asked.ts';
 import { askedText } from '../../client/lines/asked.ts';
+import { orOnlyRelease } from './onlyRelease.ts';
 
-/** `release sync NAME`: requests a sync, and with --wait waits for its result. */
-export const releaseSync: Command = async (invocation) => {
+/** `release sync [NAME]`: requests a sync, and with --wait waits for its result. */
+export const releaseSync: Command = orOnlyRelease(async (invocation) => {
   const { flags, io } = invocation;
   if (flags.timeoutMs !== undefined && !flags.wait)
     throw usageProblem('--timeout requires --wait', 'add --wait');
@@ -26,4 +27,8 @@ export const releaseSync: Command = async (invocation) => {
     io.stdout.write(output === 'table' ? askedText(asked) : await dataText(askedData(asked), output));
     return 0;
   });
-};
+}, beginsWithSecret);
+
+function beginsWithSecret([first = '']: readonly string[]): boolean {
+  return /^secrets?\//i.test(first);
+}

@@ -29,6 +29,8 @@ async function commandsOf(root: string): Promise<string[]> {
     ),
     ...VERBS.flatMap(({ path, positional = '', flags }) => [
       `command ${path.join(' ')} ${positional}`.trim(),
+      // A command whose NAME is optional still takes every command line that has one.
+      ...(positional === '[NAME]' ? [`command ${path.join(' ')} <NAME>`] : []),
       ...flags.map((flag) => `command ${path.join(' ')}: --${flag}`),
     ]),
     ...Object.entries(specs).flatMap(([name, { type, alias, array, choices = [] }]) =>

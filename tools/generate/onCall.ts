@@ -190,6 +190,7 @@ function overview(): string {
     kubectl convoy release why shop -n apps
 
 This says what the Release waits for, and what to do. Its first line names the reason, which has a page here.
+If the namespace has only one Release, \`release why\`, \`release status\`, \`release history\` and \`release sync\` need no name.
 See also: [objects wait for their prune](PruneWaiting.md), [a Cluster is not connected](#a-cluster-is-not-connected), [a health rule does not work](#a-health-rule-does-not-work),
 [the rollout of a fleet is paused](../guides/fleet.md#a-rollout-is-paused), [waiting in a pipeline](#in-a-pipeline).
 

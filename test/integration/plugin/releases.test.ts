@@ -191,8 +191,4 @@ describe('kubectl convoy release status', () => {
     watch.interrupt();
     expect(await watch.ended).toMatchObject({ code: 130, stderr: '' });
   });
-
-  it('exits with 2 without a name', async () => {
-    expect(await convoy(['release', 'status'])).toMatchObject({ code: 2, stdout: '' });
-  });
 });

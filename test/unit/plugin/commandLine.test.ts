@@ -84,7 +84,7 @@ describe('a command line', () => {
     ['frobnicate', 'unknown command "frobnicate"', 'kubectl convoy --help'],
     ['status shop', 'unknown command "status"', 'kubectl convoy release status'],
     ['stauts', 'unknown command "stauts"', 'kubectl convoy release status'],
-    ['release status', 'release status requires a NAME', 'kubectl convoy release status --help'],
+    ['release pin', 'release pin requires a NAME', 'kubectl convoy release pin --help'],
     ['release get a b', 'unexpected argument "b" for release get', 'kubectl convoy release get --help'],
     ['version now', 'unexpected argument "now" for version', 'kubectl convoy version --help'],
     ['release get --outptu json', 'unknown flag: --outptu', '--output'],
