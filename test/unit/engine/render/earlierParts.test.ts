@@ -76,6 +76,12 @@ test('An unchanged upgrade keeps values that have signs of their own. It rarely 
   expect(stops).toBeLessThan(numRuns / 25);
 });
 
+test('If both renders of a value begin with the same sign by chance, the upgrade stops', () => {
+  const login = (password: string) => `# login\npg://shop:${password}@db\n`;
+  const text = { fixed: ['# login\npg://shop:/', '@db\n'], random: ['CZIU6+JAJ26zIUbtQtu'] };
+  expect(partsIn(login('rrl05hasi+d0rLVGa/pp'), text)).toEqual([undefined]);
+});
+
 /** Each capital letter in angle brackets stands for one random value. */
 const valued = (text: string) => text.replaceAll(/<([A-Z])>/g, (_, name: string) => render('<word>', name));
 const templateOf = (text: string) => text.replaceAll(/<(?:[A-Z]|new)>/g, '<word>');
