@@ -115,7 +115,9 @@ class Team {
     'failed smoke test': () => this.#upgrade('failed smoke test'),
     rollback: async () => {
       const { history = [] } = (await this.#releases.get()).status ?? {};
-      await this.#releases.patch({ spec: { pin: { history: history.at(-1)?.number } } });
+      // Version 0 has only the data that an install has found, and is no version of the application.
+      const oldest = history.findLast(({ number }) => number > 0);
+      await this.#releases.patch({ spec: { pin: { history: oldest?.number } } });
       this.#isPinned = true;
     },
     rotation: async () => {
