@@ -178,14 +178,15 @@ metadata: {name: token${SUFFIX}, annotations: ${NO_DATA}}
 stringData: {random: "{{ $token }}", url: "db://app:{{ $token }}@{{ .Values.color }}/shop"}
 `;
 
+/** Helm would never remove a key of `stringData`. */
 const KEYS = `apiVersion: v1
 kind: Secret
 metadata: {name: keys${SUFFIX} }
-stringData:
-  main: {{ randAlpha 20 }}
+data:
+  main: {{ randAlpha 20 | b64enc }}
   {{- if .Values.extras }}
-  extra: {{ randAlpha 20 }}
-  file: "PASSWORD={{ randAlpha 20 }}\\nHOST=db"
+  extra: {{ randAlpha 20 | b64enc }}
+  file: {{ printf "PASSWORD=%s\\nHOST=db" (randAlpha 20) | b64enc }}
   {{- end }}
 `;
 
