@@ -44,7 +44,7 @@ export async function runRollbackPhase(
     return true;
   }
   const mayStart = isHealthy || own.some(({ state }) => state !== 'Pending');
-  const due = await runner.advance(phase, () => (mayStart ? undefined : UNTIL_HEALTHY));
+  const due = await runner.advance(phase, () => (mayStart ? 'now' : { held: UNTIL_HEALTHY }));
   if (due.next === 'wait') throw runner.haltFor(due.status);
   if (due.next !== 'failed') return due.next === 'passed';
   runner.skip(['preRollback', 'postRollback'], `${textOf(due.status)} failed`);

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { isMap, omit } from '../objects/value.ts';
 
 /**
@@ -64,6 +65,22 @@ export function within(set: FieldSet, value: unknown): FieldSet | undefined {
     if (element === '.') return [[element, below] as const];
     const found = itemOf(value, element);
     const part = found === undefined ? undefined : within(below, found);
+    return part === undefined ? [] : [[element, part] as const];
+  });
+  return parts.length === 0 ? undefined : Object.fromEntries(parts);
+}
+
+/**
+ * Returns the members of a set that are the same in two documents. An item of a list that the set has created counts only as a whole.
+ * @returns undefined if there are none
+ */
+export function sameIn(set: FieldSet, a: unknown, b: unknown): FieldSet | undefined {
+  if (isDeepStrictEqual(a, b)) return set;
+  const parts = Object.entries(set).flatMap(([element, below]) => {
+    if (element === '.') return [];
+    const [ours, theirs] = [itemOf(a, element), itemOf(b, element)];
+    const isWhole = element.startsWith('k:') && Object.hasOwn(below, '.');
+    const part = isWhole && !isDeepStrictEqual(ours, theirs) ? undefined : sameIn(below, ours, theirs);
     return part === undefined ? [] : [[element, part] as const];
   });
   return parts.length === 0 ? undefined : Object.fromEntries(parts);

@@ -1,5 +1,5 @@
 import { GROUP } from '../../api/group.ts';
-import { healthy, healthyByItself } from './assessment.ts';
+import { healthy, healthyByItself, progressing } from './assessment.ts';
 import { anyKind } from './anyKind.ts';
 import { argoRollout } from './argoRollout.ts';
 import { claim } from './claim.ts';
@@ -31,8 +31,13 @@ const childRelease: HealthCheck = (subject) => {
   if (ready?.reason === 'PruneUndecided')
     return healthy('its version runs, and a removed object waits for a decision');
   const found = anyKind(subject);
-  const isReady =
-    ready?.status === 'True' && ready.observedGeneration === subject.metadata.value('generation');
+  const isCurrent = ready !== undefined && ready.observedGeneration === subject.metadata.value('generation');
+  if (isCurrent && ready.reason === 'Progressing' && subject.status.flag('awaitsUser'))
+    return {
+      ...progressing('its version runs, and its old pods have to be deleted manually (OnDelete)'),
+      cause: 'OnDelete',
+    };
+  const isReady = isCurrent && ready.status === 'True';
   return isReady && found.state === 'Degraded' ? healthy('it is ready') : found;
 };
 

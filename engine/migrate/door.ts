@@ -12,7 +12,8 @@ import { FROM_1 } from './format1.ts';
 import { FROM_2 } from './format2.ts';
 import { FROM_6 } from './format6.ts';
 import { FROM_7, heldAsAWhole, type StoredChange, withOneName, pauseIn } from './format7.ts';
-import { withWaitingNamespaces } from './format8.ts';
+import { withHungRender, withWaitingNamespaces } from './format8.ts';
+import { type ChangedDefault, newDefaultsFor } from './newDefaults.ts';
 import type { Step } from './step.ts';
 
 /** Formats 4 to 6 have only added fields. */
@@ -25,6 +26,11 @@ interface Numbered {
 /** Whether an earlier Convoy has stored this status, inventory or record. */
 export function isEarlier(stored: Numbered | undefined): boolean {
   return stored !== undefined && stored.format === undefined;
+}
+
+/** Whether a Convoy has stored this status for which a Release without settings did not prune, and no wave of it waited. */
+function hasEarlierDefaults(stored: Numbered | undefined): boolean {
+  return isEarlier(stored) || stored?.format === 8;
 }
 
 export class StoredByNewer extends Error {
@@ -47,9 +53,11 @@ export function refuseNewerObject(object: KubeObject): void {
 
 /** Any object as the API server has sent it, with its status in the current format. */
 export function opened(object: KubeObject): KubeObject {
-  if (object.apiVersion !== API_VERSION || !isEarlier(object['status'] as Numbered | undefined))
-    return object;
-  if (object.kind === 'Release') return { ...object, status: openedStatus(object as Release) };
+  if (object.apiVersion !== API_VERSION) return object;
+  const stored = object['status'] as Numbered | undefined;
+  if (object.kind === 'Release' && hasEarlierDefaults(stored))
+    return { ...object, status: openedStatus(object as Release) };
+  if (!isEarlier(stored)) return object;
   if (object.kind === 'Fleet')
     return STEPS.reduce(
       (one, { fleet }) => ({ ...one, status: fleet?.(one) ?? one.status }),
@@ -66,8 +74,9 @@ export function opened(object: KubeObject): KubeObject {
 type WithStatus<T extends { status?: object }> = T & { status: NonNullable<T['status']> };
 
 export function openedStatus({ spec, status: stored = {} }: Pick<Release, 'spec' | 'status'>): ReleaseStatus {
-  if (!isEarlier(stored)) return stored;
-  return STEPS.reduce((status, { release }) => release?.({ spec, status }) ?? status, stored);
+  if (!hasEarlierDefaults(stored)) return stored;
+  const steps = isEarlier(stored) ? STEPS : [];
+  return withHungRender(steps.reduce((status, { release }) => release?.({ spec, status }) ?? status, stored));
 }
 
 /** @param shards those that the entries are from */
@@ -109,6 +118,11 @@ export function homeOfCheckpoint(
 /** A Release in a stored revision of a set. */
 export function openedGenerated(release: Release): Release {
   return { ...release, spec: withOneName(release.spec) ?? release.spec };
+}
+
+/** What `upgrade` and `doctor` list before an upgrade. */
+export function changedDefaults(all: readonly Release[]): ChangedDefault[] {
+  return newDefaultsFor(all.filter(({ status }) => hasEarlierDefaults(status)));
 }
 
 /** What a user has to edit before an upgrade, whose CRDs would drop the field. @param spec of a Release, or the template of a set */

@@ -57,11 +57,13 @@ function open(situation: Situation): Rollout | undefined {
 
 /** Moves the start by the time of a pause. A pause does not excuse other objects that are unhealthy meanwhile. */
 function withoutPauses(rollout: Rollout, { health, now }: Situation): Rollout {
-  if (health?.renderRef !== rollout.renderRef || health.missing > 0) return rollout;
+  if (health?.renderRef !== rollout.renderRef) return rollout;
   const { pausedAt, ...running } = rollout;
-  const isPaused =
-    rollout.state === 'Progressing' && health.isPaused === true && !anyUnhealthy(health, rollout.renderRef);
-  if (isPaused) return { ...rollout, pausedAt: pausedAt ?? now };
+  const isUnhealthy = anyUnhealthy(health, rollout.renderRef);
+  if (rollout.state === 'Progressing' && health.isPaused === true && !isUnhealthy)
+    return { ...rollout, pausedAt: pausedAt ?? now };
+  // The paused workload may be among those that are not assessed yet.
+  if (health.missing > 0 && !isUnhealthy) return rollout;
   return pausedAt === undefined ? rollout : { ...running, startedAt: rollout.startedAt + now - pausedAt };
 }
 

@@ -5,6 +5,7 @@ import type { Attempt, Release, ReleaseStatus } from '../../api/release.ts';
 import { parseSyncRequest, type SyncRequest } from '../../api/syncRequest.ts';
 import type { Stop } from './stop.ts';
 import { supersededBy } from '../../api/syncResult.ts';
+import { omit } from '../objects/value.ts';
 import { policyOf } from '../objects/policy.ts';
 
 export type SyncStatus = NonNullable<ReleaseStatus['sync']>;
@@ -56,7 +57,8 @@ export function withRequestTaken(release: Release, request: SyncRequest, now: st
   if (status.sync?.recent?.some(({ id }) => id === request.id) === true) return status;
   const { recent = [] } = endRequests(status.sync, supersededBy(request.id)) ?? {};
   const taken = entryOf(release, request, now);
-  const next: ReleaseStatus = { ...status, sync: { recent: [taken, ...recent].slice(0, SYNC_HISTORY) } };
+  const sync = { recent: [taken, ...recent].slice(0, SYNC_HISTORY) };
+  const next: ReleaseStatus = { ...omit(status, 'hungRender'), sync };
   if (status.attempt !== undefined) next.attempt = withoutRequest(status.attempt);
   return next;
 }

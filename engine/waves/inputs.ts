@@ -69,3 +69,9 @@ export function lagsBehind(other: AppliedInputs | undefined, wanted: Inputs): bo
       Object.hasOwn(wanted, name) && (wanted[name] !== version || other?.isRunning !== true),
   );
 }
+
+export function sharesSource(other: AppliedInputs | undefined, own: Inputs): boolean {
+  return Object.keys(other?.versions ?? {}).some(
+    (name) => name.startsWith('source/') && Object.hasOwn(own, name),
+  );
+}

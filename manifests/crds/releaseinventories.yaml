@@ -278,9 +278,11 @@ spec:
                             type: string
                             enum:
                               - Paused
+                              - OnDelete
                               - Settling
                               - NoMetrics
-                            description: "Paused: its rollout has no deadline meanwhile. Settling: it only waits for `stableFor`. NoMetrics: an autoscaler that does not scale."
+                              - NoEffect
+                            description: "Paused, OnDelete: it waits for a user, and its rollout has no deadline meanwhile. Settling: it only waits for `stableFor`. NoMetrics, NoEffect: it is Healthy, but the cluster does nothing with it."
                           since:
                             type: string
                             description: When the object entered this state.

@@ -1193,7 +1193,7 @@ spec:
                           enum:
                             - Healthy
                             - Applied
-                          description: "When the hooks after an install, an upgrade or a rollback begin. Applied is helm without --wait. Default: Healthy."
+                          description: "When the hooks after an install, an upgrade or a rollback begin. Applied is helm without --wait. If absent, they wait for health, but post-install hooks get a first try at once. Default: Healthy."
                         hookTimeout:
                           type: string
                           description: "How long Convoy waits for a hook of the chart, at least until its activeDeadlineSeconds. Default: 5m."
@@ -1960,6 +1960,9 @@ spec:
                 healthAssessment:
                   type: object
                   properties:
+                    wait:
+                      type: boolean
+                      description: "If false, no wave, hook, prune or command waits for health, and status.lastHealthy is each render. Health still decides Ready. Default: true."
                     deadline:
                       type: string
                       description: Time in which a new render must become healthy.
@@ -1970,7 +1973,7 @@ spec:
                           message: must be longer than 0s, for example 30s or 5m
                     stableFor:
                       type: string
-                      description: "An object counts as Healthy only after it has been so for this long. Default: 0s."
+                      description: "An object counts as Healthy only after it has been so for this long. If absent: 10s for a workload without a readiness probe, and 0s for other objects."
                       pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                       maxLength: 32
                       x-kubernetes-validations:
@@ -2164,7 +2167,10 @@ spec:
                             - apiServerProxy
                           description: "How the controller connects to the pods. Default: direct."
                       description: Where the pods serve their rollout report.
-                  description: How health is assessed. If absent, health still decides Ready, but no wave waits, and status.lastHealthy is each render.
+                  description: How health is assessed. If absent, all defaults apply.
+                  x-kubernetes-validations:
+                    - rule: "!has(self.wait) || self.wait || !has(self.deadline)"
+                      message: "with wait: false, no render fails: remove wait or deadline"
                 failurePolicy:
                   type: object
                   properties:
@@ -2204,7 +2210,7 @@ spec:
                         - waitForApplied
                         - waitForHealthy
                         - waitForHealthyWithTimeout
-                      description: "For objects without the annotation convoy.kumodo.io/sync-strategy. Without healthAssessment no wave waits. Default: waitForApplied."
+                      description: "For objects without the annotation convoy.kumodo.io/sync-strategy. Default: waitForApplied."
                     waveStrategy:
                       type: object
                       properties:
@@ -2291,7 +2297,7 @@ spec:
                       properties:
                         orphaned:
                           type: boolean
-                          description: "If true, they are deleted; if false, they remain on the cluster and Convoy no longer manages them. Default: false."
+                          description: "If false, they stay until release prune deletes them. If it is set to true, those that have stayed so far are deleted too. Default: true."
                         confirm:
                           type: array
                           items:
@@ -3384,7 +3390,7 @@ spec:
                       description: When.
                       format: date-time
                       maxLength: 64
-                  description: The last render that has passed; a rollback applies it again. Without spec.healthAssessment, it is each render.
+                  description: "The last render that has passed; a rollback applies it again. With spec.healthAssessment.wait: false, it is each render."
                 probation:
                   type: object
                   required:
@@ -3754,6 +3760,9 @@ spec:
                             description: When the hook ended.
                             format: date-time
                             maxLength: 64
+                          isEarly:
+                            type: boolean
+                            description: If true, this post-install hook has begun before the objects were healthy. If it fails, it runs again when they are.
                           runsOn:
                             type: boolean
                             description: If true, the hook has failed by its timeout, and its Job is still at work.
@@ -4287,6 +4296,9 @@ spec:
                         description: When the hook ended.
                         format: date-time
                         maxLength: 64
+                      isEarly:
+                        type: boolean
+                        description: If true, this post-install hook has begun before the objects were healthy. If it fails, it runs again when they are.
                       runsOn:
                         type: boolean
                         description: If true, the hook has failed by its timeout, and its Job is still at work.
@@ -4707,6 +4719,18 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                   description: Number of objects in each health state.
+                awaitsUser:
+                  type: boolean
+                  description: If true, all is healthy but workloads whose old pods a user has to delete (OnDelete).
+                knownSince:
+                  type: string
+                  description: Since when the defaults of format 9 hold for the Release. What kubectl has added to pods before stays, and so does what has left the source before, unless prune.orphaned is true.
+                  format: date-time
+                  maxLength: 64
+                hungRender:
+                  type: string
+                  description: The render that waited for health at the upgrade to format 9. Its further waves, its hooks and its prune wait for a sync request.
+                  maxLength: 71
                 degradedJobs:
                   type: array
                   items:

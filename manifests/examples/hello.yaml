@@ -2,7 +2,6 @@ apiVersion: core.convoy.kumodo.io/v1alpha1
 kind: Release
 metadata: { name: hello }
 spec:
-  healthAssessment: {}
   source:
     inline: |
       apiVersion: apps/v1

@@ -13,15 +13,11 @@ spec:
       selector:
         matchLabels:
           example.com/content: shop
-  # Lets waves wait until the previous wave is healthy. The annotations of the manifests set the waves; objects without them
-  # are in wave 0: the namespace, types, accounts, settings and network policies.
-  healthAssessment: {}
+  # The annotations of the manifests set the waves. Objects without them are in wave 0: the namespace, types, accounts, settings and
+  # network policies.
   mutations:
     # A mutation sets a wave without an annotation: whatever else is named database is in the wave of the database, too.
     - type: syncWave
       target:
         name: database
       waveStrategy: { wave: 1, strategy: waitForHealthy }
-  syncPolicy:
-    prune:
-      orphaned: true

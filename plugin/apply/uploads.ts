@@ -2,7 +2,7 @@ import { createHmac, hash, randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import pMap from 'p-map';
 import { Header, Pax } from 'tar/core/raw';
-import { MANAGED_BY, MANAGED_BY_LABEL, SOURCE_LABEL } from '../../api/annotations.ts';
+import { KEY_OF_NAMES, MANAGED_BY, MANAGED_BY_LABEL, SOURCE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelValue, ownedBy, shortened } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
@@ -33,8 +33,6 @@ export interface Uploader extends Named {
   /** Those in the Release. A name that was made without the key stays until its content changes. */
   names: ReadonlySet<string>;
 }
-
-const KEY_OF_NAMES = 'convoy.kumodo.io/name-key';
 
 export async function uploaderOf(
   release: Named,

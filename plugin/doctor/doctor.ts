@@ -12,18 +12,16 @@ import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
 import { storedFormatOf } from '../../engine/migrate/crds.ts';
 import { leftDataFindings } from './leftData.ts';
-import { turningRedTexts } from '../install/turningRed.ts';
+import { changedDefaults } from '../../engine/migrate/door.ts';
 
 const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS, ...SHARING_CHECKS };
 
 /** The `doctor` command: says what is wrong with Convoy in a cluster, and how to fix it. The exit code is 1 if there are errors. */
 export const doctor: Command = async (call) => {
   const { flags, io } = call;
-  const { facts, left, red } = await withSession(flags, io.env, async (session) => {
+  const { facts, left } = await withSession(flags, io.env, async (session) => {
     const read = await readFacts(session, () => io.now());
-    const found = [leftDataFindings(session, read), turningRedTexts(session, read.releases)] as const;
-    const [data, health] = await Promise.all(found);
-    return { facts: read, left: data, red: health };
+    return { facts: read, left: await leftDataFindings(session, read) };
   });
   const checks = { ...CHECKS, ...(facts.dashboards.length > 0 && DASHBOARD_CHECKS) };
   const results = Object.entries(isOnlyLocal(facts) ? CONTENT_CHECKS : checks).map(([check, run]) => ({
@@ -31,10 +29,10 @@ export const doctor: Command = async (call) => {
     findings: run(facts),
   }));
   results.push({ check: 'data has a Release', findings: left });
-  const unready = red.flatMap(({ releases, fix }) =>
-    releases.flatMap(({ what, objects }) => warning(what, [fix], objects.join('\n'))),
+  const changed = changedDefaults(facts.releases).flatMap(({ what, releases, toKeep }) =>
+    warning(what, [toKeep], releases.join('\n')),
   );
-  if (unready.length > 0) results.push({ check: 'Releases stay ready', findings: unready });
+  if (changed.length > 0) results.push({ check: 'Releases keep their defaults', findings: changed });
   const findings = results.flatMap((result) => result.findings);
   const passed = results.filter((result) => result.findings.length === 0).length;
   const data = { findings, passed, notChecked: facts.unread, format: storedFormatOf(facts.crds.values()) };

@@ -24,8 +24,8 @@ import { merged, planOf, refuseDowngrade, settingsOf, teamsOf, without, withPush
 import { chosenAmong, findRecords, type InstallRecord, requireAlone } from './record.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
-import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
-import { turningRedLines } from './turningRed.ts';
+import { isNotFound, unless } from '../../kube/transport/errors.ts';
+import { confirmNewDefaults } from './newDefaults.ts';
 import { refuseRemovedFields } from './removedFields.ts';
 
 const DEFAULT_TIMEOUT_MS = 300_000;
@@ -71,18 +71,18 @@ export const upgrade: Command = (call) => run(call, 'upgrade');
 async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<number> {
   const { flags, io } = call;
   if (flags.controllerArgs.includes('--act-as-controller')) io.stderr.write(ACTS_AS_CONTROLLER);
-  const timeout = AbortSignal.timeout(flags.timeoutMs ?? DEFAULT_TIMEOUT_MS);
   return await whileConnected(call, async (session, interrupted) => {
+    const records = await findRecords(session.client);
+    const before = earlier(records, session, call, verb);
+    if (before !== undefined) await checkReleases(call, session, before);
+    else if (!flags.force) requireAlone(settingsOf(call, before, session.namespace), records);
+    // The time of a question does not count.
+    const timeout = AbortSignal.timeout(flags.timeoutMs ?? DEFAULT_TIMEOUT_MS);
     const signal = AbortSignal.any([interrupted, timeout]);
     // Each of the requests that run at the same time listens to it.
     setMaxListeners(0, signal);
     let isBegun = false;
     try {
-      const records = await findRecords(session.client);
-      const before = earlier(records, session, call, verb);
-      if (before === undefined && !flags.force)
-        requireAlone(settingsOf(call, before, session.namespace), records);
-      if (before !== undefined) io.stderr.write(textOf(await redAfter(session, before)));
       const change = {
         call,
         session,
@@ -101,14 +101,12 @@ async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<numbe
   });
 }
 
-/** Lists the Releases that the upgrade turns red. @throws CliProblem if one has a field that is gone */
-async function redAfter(session: Session, { settings }: InstallRecord): Promise<string[]> {
+/** @throws CliProblem if a Release has a field that is gone, or if the user declines its new defaults */
+async function checkReleases(call: Invocation, session: Session, { settings }: InstallRecord): Promise<void> {
   const scope = settings.isNamespaced ? { namespace: settings.namespace } : {};
   await refuseRemovedFields(session.client, scope);
-  const all = await session.client
-    .listAll<Release>(RESOURCES.Release, scope)
-    .catch(unless(isForbidden, isNotFound));
-  return await turningRedLines(session, all?.items ?? []);
+  const all = await session.client.listAll<Release>(RESOURCES.Release, scope).catch(unless(isNotFound));
+  await confirmNewDefaults(call, all?.items ?? []);
 }
 
 /** Finds the installation to change. @throws CliProblem if it is not possible to tell which */

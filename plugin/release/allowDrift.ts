@@ -178,7 +178,7 @@ function linesOf(
       : policyOf({ spec }).isManual && spec.pin === undefined && status?.rollout?.state !== 'RolledBack'
         ? 'is reported as drift until the next sync'
         : 'gets the values of the source again';
-  const then = `${describe(wanted)} ${end}. Fields that you have added stay.`;
+  const then = `${describe(wanted)} ${end}.`;
   if (forMs === 0) return [`Release ${name} in ${namespace} no longer keeps these edits.`, then];
   return [
     `You can edit ${fieldsText(wanted)} now. Release ${name} keeps your edits for ${span(forMs)}, until ${wanted.until}.`,

@@ -1,3 +1,5 @@
+import { idleWarnings } from '../../client/lines/idleWarnings.ts';
+import { textOf } from '../../client/lines/text.ts';
 import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import type { Invocation } from '../cli/command.ts';
@@ -86,6 +88,7 @@ async function resultText(
 ): Promise<string> {
   const { release, state, request } = view;
   if (state.phase === 'failed') throw failed(release, state.why);
+  io.stderr.write(textOf(idleWarnings(view)));
   if (output !== 'json' && output !== 'yaml')
     return `Release ${release.metadata.name} is synced: ${doneText(view, io.now())}\n`;
   return await dataText({ ...askedData({ ...asked, release }), id: request.id, result: 'Applied' }, output);

@@ -3,7 +3,7 @@ import type { Verb } from './verb.ts';
 /** Flags of both `install` and `upgrade`. */
 const INSTALL_FLAGS = [
   ...['image', 'push', 'filename', 'image-pull-secret'],
-  ...['controller-arg', 'receive-pushes', 'webhook-port', 'arch', 'force', 'timeout'],
+  ...['controller-arg', 'receive-pushes', 'webhook-port', 'arch', 'force', 'yes', 'timeout'],
   ...[
     'dashboard',
     'dashboard-group',
@@ -18,6 +18,7 @@ const INSTALL_TEXTS = {
   namespace: 'Namespace of the controller and the webhook (default convoy-system)',
   filename: 'With --push: the archive with the image (default: convoy-image.tar next to this program)',
   force: 'Also replace values that another tool has set, and allow an older version or a second controller',
+  yes: 'Do not ask if an upgrade changes the defaults of Releases',
   timeout: 'Give up after this time (default 5m)',
 };
 

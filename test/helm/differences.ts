@@ -95,7 +95,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     row: [
-      'a version changes a ConfigMap or Secret that pods read at their start',
+      'a version changes a ConfigMap or Secret that pods read',
       'leaves the pods',
       '[replaces them](../reference/applying.md#changed-settings)',
     ],

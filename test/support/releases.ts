@@ -14,19 +14,21 @@ export interface ReleaseInput {
   name: string;
   spec: ReleaseSpec;
   annotations?: Record<string, string>;
+  /** Leaves `stableFor` at its default. Otherwise it is 0s, or each workload without a probe would cost ten seconds. */
+  soaks?: boolean;
 }
 
 /** Creates a Release like a user. */
 export async function createRelease(
   api: ApiAccess,
-  { namespace, name, spec, annotations }: ReleaseInput,
+  { namespace, name, spec, annotations, soaks = false }: ReleaseInput,
 ): Promise<Release> {
   const metadata = { name, namespace, ...(annotations === undefined ? {} : { annotations }) };
   return (await api.must('POST', releasesPath(namespace), {
     apiVersion: API_VERSION,
     kind: 'Release',
     metadata,
-    spec,
+    spec: soaks ? spec : { ...spec, healthAssessment: { stableFor: '0s', ...spec.healthAssessment } },
   })) as unknown as Release;
 }
 

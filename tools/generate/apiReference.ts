@@ -202,7 +202,8 @@ function annotations(): string {
   });
   return `## Annotations
 
-An invalid value is not an error: Convoy uses the default and emits an event on the Release.
+A misspelled name or an invalid value on a rendered object rejects the render, since it may have been a gate or a protection. Only
+\`sync-wave\`, \`sync-strategy\` and \`sync-timeout\` take their default for an invalid value, with an event on the Release.
 
 ${sections.join('\n')}`;
 }

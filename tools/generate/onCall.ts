@@ -131,7 +131,7 @@ const PRUNE_WAITING: Reason = {
 | it has data, its operator would delete data, or no source has its values | If nobody needs the data, run the command. |
 | a claim or database may need its values | This Secret goes with that data. If that data stays, name the Secret: \`release prune shop secret/login\`. |
 | it guards the pods of a database | This NetworkPolicy goes with that database. To delete it earlier, name it. |
-| \`prune.orphaned\` is not true | Run the command without \`--with-data\`, or turn pruning on. |
+| pruning was off | Run the command without \`--with-data\`, or set \`prune.orphaned: true\`. |
 | \`prune.confirm\` lists its kind | Run the command. |
 | a workload or render names it | Add the object to the source of a Release, or remove it from the workload. To delete it anyway, name it: \`release prune shop secret/login\`. |
 | a Release may want it | Fix that Release, so that it can answer. |

@@ -1,6 +1,7 @@
 // The last look at a stranded version, before a hook or a wave of the wanted one.
 import { RenderUnreadable } from '../../../api/storedRender.ts';
 import { isProven } from '../../../engine/health/passed.ts';
+import { hasDoneItsPart } from '../../../engine/status/renderHealth.ts';
 import { statusOf } from '../../../engine/status/statusOf.ts';
 import { isAtRest, isTakenBack } from '../../../engine/status/stranded.ts';
 import { unless } from '../../../kube/transport/errors.ts';
@@ -42,9 +43,11 @@ export async function makeWay(rolling: Rolling): Promise<void> {
 
 async function proveIfHealthy(run: ReleaseRun, version: CurrentRender, jobs: Rolling['jobs']): Promise<void> {
   if (!isWhollyApplied(run.release, version)) return;
-  await compareRender(run, version, appliedObjects(run.release, version), jobs);
-  const { healthy } = assess(run, version, healthReader(run, version));
-  if (healthy === undefined) return;
+  await compareRender(run, version, appliedObjects(run.release, version), jobs, { isBesideNext: true });
+  const { health } = assess(run, version, healthReader(run, version));
+  // Old OnDelete pods may wait for weeks, while hooks migrate the data. A rollback must not skip all versions of that time.
+  if (health === undefined || !hasDoneItsPart(health)) return;
+  const healthy = { renderRef: version.rendered.renderRef, revision: version.revision };
   const passed = { healthy, hasPods: workloadsOf(version.plan).length > 0, ready: 'unchanged' } as const;
   await run.stored.write(statusOf(run.stored.release, passed, run.services.now()));
 }

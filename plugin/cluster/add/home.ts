@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { PREFIX } from '../../../api/annotations.ts';
+import { CLUSTER_NOTES } from '../../../api/annotations.ts';
 import type { Cluster, Kubeconfig } from '../../../api/cluster.ts';
 import { API_VERSION, RESOURCES } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
@@ -17,16 +17,6 @@ import type { Address } from './kubeconfig.ts';
 import type { Grants } from './access.ts';
 import { outdatedCrds, UPGRADE_CRDS } from '../../../apply/stored/crds.ts';
 
-/** Annotations of the Secret, or of the ServiceAccount of an identity. The first is the UID of the namespace kube-system of the target, which identifies a cluster. */
-const NOTES = {
-  target: `${PREFIX}target`,
-  server: `${PREFIX}server`,
-  tlsServerName: `${PREFIX}tls-server-name`,
-  run: `${PREFIX}run`,
-  /** The UID that the namespace of the Cluster had at first. It names the account on the target, also after a restore. */
-  origin: `${PREFIX}origin`,
-  user: `${PREFIX}user`,
-} as const;
 const fieldManager = 'kubectl-convoy-cluster';
 const POLL_MS = 200;
 /** The controller retries, and a new token may not have reached every API server yet. */
@@ -49,11 +39,11 @@ export function notesOf({
   const notes =
     (cluster?.spec?.kubeconfig?.identity === undefined ? secret : account)?.metadata.annotations ?? {};
   return {
-    target: notes[NOTES.target],
-    origin: notes[NOTES.origin],
-    user: notes[NOTES.user],
-    server: notes[NOTES.server],
-    tlsServerName: notes[NOTES.tlsServerName],
+    target: notes[CLUSTER_NOTES.target],
+    origin: notes[CLUSTER_NOTES.origin],
+    user: notes[CLUSTER_NOTES.user],
+    server: notes[CLUSTER_NOTES.server],
+    tlsServerName: notes[CLUSTER_NOTES.tlsServerName],
   };
 }
 
@@ -127,13 +117,13 @@ export class Home {
     entry: Entry,
     options: { fieldManager: string; dryRun: boolean },
   ): Promise<Kubeconfig> {
-    const annotations = { [NOTES.target]: entry.target, [NOTES.origin]: entry.origin };
+    const annotations = { [CLUSTER_NOTES.target]: entry.target, [CLUSTER_NOTES.origin]: entry.origin };
     if (entry.login !== undefined) {
       for (const object of loginObjects(this.accountAt, {
         ...annotations,
-        [NOTES.run]: entry.key,
-        [NOTES.user]: entry.login.user,
-        ...(entry.login.isOwnAddress && { [NOTES.server]: entry.login.kubeconfig.server }),
+        [CLUSTER_NOTES.run]: entry.key,
+        [CLUSTER_NOTES.user]: entry.login.user,
+        ...(entry.login.isOwnAddress && { [CLUSTER_NOTES.server]: entry.login.kubeconfig.server }),
       }))
         await this.#client.apply(resourceOf(object), object, { ...options, force: true });
       return entry.login.kubeconfig;
@@ -193,10 +183,10 @@ export class Home {
     address: Address,
   ): Promise<void> {
     const annotations = {
-      [NOTES.target]: target,
-      [NOTES.origin]: origin,
-      [NOTES.server]: address.server ?? null,
-      [NOTES.tlsServerName]: address.tlsServerName ?? null,
+      [CLUSTER_NOTES.target]: target,
+      [CLUSTER_NOTES.origin]: origin,
+      [CLUSTER_NOTES.server]: address.server ?? null,
+      [CLUSTER_NOTES.tlsServerName]: address.tlsServerName ?? null,
     };
     const data = Object.fromEntries(Object.keys(before.secret?.['data'] ?? {}).map((key) => [key, null]));
     const patch = { metadata: { annotations }, data };

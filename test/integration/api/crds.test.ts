@@ -93,7 +93,7 @@ describe('the CRD', () => {
     const text = await kubectl('explain', 'release.spec');
     expect(text).toContain('Changes to the rendered objects, made in order.');
     expect(text.replaceAll(/\s+/g, ' ')).toContain('even without a change. Default: 10m.');
-    expect(await kubectl('explain', 'release.spec.syncPolicy.prune.orphaned')).toContain('Default: false.');
+    expect(await kubectl('explain', 'release.spec.syncPolicy.prune.orphaned')).toContain('Default: true.');
   });
 });
 

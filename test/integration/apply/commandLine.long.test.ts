@@ -55,18 +55,6 @@ test('With --health=false, neither the command nor a hook nor the prune waits, a
   await apply(1, '-f', await version(3, { fail: 'unready' }), '--deadline=1s');
 });
 
-test('doctor names the unhealthy objects of a Release that an earlier release has never assessed', async () => {
-  await apply(0, '-f', await version(1, { fail: 'unready' }), '--health=false');
-  const doctor = async () => (await convoy(['doctor'])).stdout.replaceAll(/\s+/g, ' ');
-  const what = `Release app in ${namespace()} will not be ready once its health is assessed`;
-  expect(await doctor()).not.toContain(what);
-  const conditions = (await release()).status?.conditions?.map((one) =>
-    one.type === 'Healthy' ? { ...one, status: 'True', reason: 'NotAssessed' } : one,
-  );
-  await cluster.api.must('PATCH', `${releasesPath(namespace())}/app/status`, { status: { conditions } });
-  expect(await doctor()).toContain(`${what} apps/Deployment store in ${namespace()}: Progressing`);
-});
-
 test('Random values stay until --rerender, and the history says who applied what', async () => {
   const chart = await chartWith(
     `${configMapYaml('a', { v: '{{ randAlpha 9 }}' })}\n---\n${hookJob('init', 'pre-install')}`,

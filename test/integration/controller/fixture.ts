@@ -60,8 +60,14 @@ export class Releases {
     return this.#controller;
   }
 
-  async create(spec: ReleaseSpec, { name = NAME, annotations = {} } = {}): Promise<Release> {
-    return await createRelease(this.cluster.api, { namespace: this.namespace, name, spec, annotations });
+  async create(spec: ReleaseSpec, { name = NAME, annotations = {}, soaks = false } = {}): Promise<Release> {
+    return await createRelease(this.cluster.api, {
+      namespace: this.namespace,
+      name,
+      spec,
+      annotations,
+      soaks,
+    });
   }
 
   /** Merge patch. */

@@ -61,6 +61,12 @@ export const REFUSED: readonly RefusedCase[] = [
     message: 'server needs identity, and identity and certificateAuthorityData need server',
   },
   {
+    name: 'a deadline although nothing waits',
+    object: release({ healthAssessment: { wait: false, deadline: '5m' } }),
+    path: 'spec.healthAssessment',
+    message: 'with wait: false, no render fails: remove wait or deadline',
+  },
+  {
     name: 'SOPS without keys',
     object: release({ content: { decryption: { sops: {} } } }),
     path: 'spec.content.decryption.sops',

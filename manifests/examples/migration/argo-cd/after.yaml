@@ -2,8 +2,6 @@ apiVersion: core.convoy.kumodo.io/v1alpha1
 kind: Release
 metadata: { name: shop }
 spec:
-  healthAssessment: {}
-  syncPolicy: { prune: { orphaned: true } }
   content: { compatibility: [ArgoCD] }
   source:
     inline: |

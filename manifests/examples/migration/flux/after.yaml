@@ -2,7 +2,6 @@ apiVersion: core.convoy.kumodo.io/v1alpha1
 kind: Release
 metadata: { name: database }
 spec:
-  syncPolicy: { prune: { orphaned: true } }
   source:
     inline: |
       apiVersion: apps/v1
@@ -20,7 +19,6 @@ metadata: { name: web }
 spec:
   syncPolicy:
     dependsOn: [{ name: database }]
-    prune: { orphaned: true }
   source:
     inline: |
       apiVersion: apps/v1

@@ -2,7 +2,6 @@ apiVersion: core.convoy.kumodo.io/v1alpha1
 kind: Release
 metadata: { name: shop }
 spec:
-  syncPolicy: { prune: { orphaned: true } }
   source:
     inline: |
       apiVersion: batch/v1

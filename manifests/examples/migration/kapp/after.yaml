@@ -2,10 +2,8 @@ apiVersion: core.convoy.kumodo.io/v1alpha1
 kind: Release
 metadata: { name: shop }
 spec:
-  healthAssessment: {}
   syncPolicy:
     defaultStrategy: waitForHealthy
-    prune: { orphaned: true }
   mutations:
     - type: mergePatch # the label that kapp has added to the selector, which cannot change
       target: { group: apps }

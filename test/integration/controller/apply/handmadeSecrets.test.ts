@@ -5,7 +5,7 @@ import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
-import { filler, KEEPS_DATA, LOGIN, objectsOf, podOf, workloadOf } from '../deletion/database.ts';
+import { filler, UNPRUNED, KEEPS_DATA, LOGIN, objectsOf, podOf, workloadOf } from '../deletion/database.ts';
 import { useReleases } from '../fixture.ts';
 
 const releases = useReleases();
@@ -69,7 +69,7 @@ test('A Secret in use gives way to a SealedSecret, and that one to an ExternalSe
 
 test.each([
   ['no source has its values', KEEPS_DATA],
-  ['pruning is off', {}],
+  ['pruning is off', UNPRUNED],
 ])('If %s, the Release is not ready until the command of its message has run', async (why, syncPolicy) => {
   await install('app', [OF_SOURCE, WEB], syncPolicy);
   await releases.suspend();
@@ -85,7 +85,7 @@ test.each([
 
 test('The Release is ready as soon as the operator has taken the Secret over', LONG_ONLY, async () => {
   const sealed = await resourceOf('SealedSecret');
-  await install('app', [OF_SOURCE, WEB], {});
+  await install('app', [OF_SOURCE, WEB], UNPRUNED);
   await releases.inline(sourceOf(filler('app'), sealed, WEB));
   await releases.ready('PruneUndecided');
   const uid = await kubectl(`get sealedsecret.${group} login -o jsonpath={.metadata.uid}`);

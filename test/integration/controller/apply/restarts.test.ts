@@ -59,7 +59,7 @@ async function apply(...objects: object[]) {
   await releases.ready('Applied');
 }
 
-test('Only a change of what a pod reads at its start replaces it, and only once', async () => {
+test('Only a change of what a pod reads replaces it, and only once', async () => {
   const apps = (checksum: string) => [
     app('web', MODE),
     app('api', LOGIN),
@@ -72,13 +72,13 @@ test('Only a change of what a pod reads at its start replaces it, and only once'
   await releases.create({ source: { inline: first } });
   await releases.ready('Applied');
   await apply(settings('a', 'y'), login('first-Password'), ...apps('a'));
-  expect(await all()).toEqual([1, 1, 1, 1]);
+  expect(await all()).toEqual([1, 1, 2, 1]);
 
   await apply(settings('b', 'y'), login('first-Password'), ...apps('b'));
-  expect(await all()).toEqual([2, 1, 1, 2]);
+  expect(await all()).toEqual([2, 1, 3, 2]);
   await releases.event('Normal', 'Restarted', 'its pods restart for a change of ConfigMap settings');
   await apply(settings('b', 'y'), login('second-Password'), ...apps('b'));
-  expect(await all()).toEqual([2, 2, 1, 2]);
+  expect(await all()).toEqual([2, 2, 3, 2]);
 
   await releases.restartController();
   await releases.sync();
@@ -86,7 +86,7 @@ test('Only a change of what a pod reads at its start replaces it, and only once'
   await expect.poll(() => releases.dataOf('settings')).toMatchObject({ mode: 'b' });
   await apply(settings('b', 'z'), login('second-Password'), ...apps('b'));
   await command(0, 'release', 'diff', 'app');
-  expect(await all()).toEqual([2, 2, 1, 2]);
+  expect(await all()).toEqual([2, 2, 4, 2]);
 });
 
 test('A typo stops at the first gate, and the rollback replaces only the pods that have read it', async () => {

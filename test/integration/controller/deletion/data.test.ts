@@ -15,6 +15,7 @@ import {
   childOf,
   DATA,
   filler,
+  UNPRUNED,
   KEEPS_DATA,
   LOGIN,
   NONE,
@@ -237,14 +238,14 @@ test('A resource that makes a password waits with a database, and access does no
 test('Without pruning, a removed Namespace that is still in use outlasts the Release', async () => {
   const name = `${releases.namespace}-used`;
   const inside = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'inside', namespace: name } };
-  await install('app', [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, inside], {});
+  await install('app', [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, inside], UNPRUNED);
   await change('app', [inside]);
   await releases.deleteAndWait();
   expect((await releases.findAt(`/api/v1/namespaces/${name}`))?.['status']).toEqual({ phase: 'Active' });
 });
 
 test('Without pruning, removed objects show in Pruned, are free to take, and outlast the Release', async () => {
-  await install('app', [filler('moved'), filler('named'), filler('stays'), claimOf('data')], {});
+  await install('app', [filler('moved'), filler('named'), filler('stays'), claimOf('data')], UNPRUNED);
   await change('app', []);
   expect(condition(await releases.untilPruneWaits('ConfigMap stays'), 'Ready')?.status).toBe('True');
 
@@ -259,7 +260,7 @@ test('Without pruning, removed objects show in Pruned, are free to take, and out
 });
 
 test('`release prune` without names skips data, also if pruning is off', async () => {
-  await install('app', [filler('access'), DATA], {});
+  await install('app', [filler('access'), DATA], UNPRUNED);
   await change('app', []);
   await releases.untilPruneWaits('ConfigMap access');
   const before = await uids();
@@ -277,7 +278,7 @@ test('A removed workload that waits makes its Release not ready, and keeps its l
     ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name } },
     spec: { podSelector: { matchLabels: { app: name } } },
   });
-  await install('app', [LOGIN, statefulSetOf('Delete'), policyOf('db'), policyOf('web')], {});
+  await install('app', [LOGIN, statefulSetOf('Delete'), policyOf('db'), policyOf('web')], UNPRUNED);
   await releases.cluster.api.waitFor(
     `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`,
     (claim) => JSON.stringify(claim.metadata).includes('ownerReferences'),

@@ -11,6 +11,7 @@ export const DATA = claimOf('data');
 export const filler = (name: string) => configMapIn({ wave: 0 }, name);
 /** Without a grace, a claim would stay for its data, whatever else holds it. */
 export const prunes = (more: object = {}) => ({ prune: { orphaned: true, grace: '0s', ...more } });
+export const UNPRUNED = { prune: { orphaned: false } };
 export const KEEPS_DATA = { prune: { orphaned: true } };
 
 export function podOf({ hasClaim = true } = {}) {

@@ -25,8 +25,11 @@ async function withoutOld(): Promise<void> {
 }
 
 describe('An object that is removed from the source', () => {
-  test('is kept, and shows in Pruned by default', async () => {
-    await releases.create({ source: { inline: documents(KEEP, OLD) } });
+  test('is kept, and shows in Pruned, if pruning is off', async () => {
+    await releases.create({
+      source: { inline: documents(KEEP, OLD) },
+      syncPolicy: { prune: { orphaned: false } },
+    });
     await releases.ready('Applied');
     expect(await releases.listed()).toEqual(['keep', 'old']);
     const old = await releases.find('configmaps/old');

@@ -116,10 +116,10 @@ test('A diff shows what a sync removes of `kubectl rollout undo`', async () => {
   expect(await diff()).toMatch(/^- +- old$/m);
 });
 
-test('A limit by hand outlasts the undo of its edit, and the next version', async () => {
+test('A limit of another program outlasts the undo of its edit, and the next version', async () => {
   await install(web({}), { healthAssessment: {} });
   for (const limit of ['64Mi', '16Mi']) {
-    await kubectl('set', 'resources', 'deployment/web', `--limits=memory=${limit}`);
+    await kubectl('set', 'resources', 'deployment/web', `--limits=memory=${limit}`, '--field-manager=sizer');
     await kubectl('rollout', 'status', 'deployment/web');
   }
   await kubectl('rollout', 'undo', 'deployment/web');

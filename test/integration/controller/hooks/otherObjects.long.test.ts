@@ -43,7 +43,7 @@ test('A hook does not delete an object that only has its name, and runs when tha
   const uid = await uidOf('secrets/db');
   await create([WEB, object('Secret', { generateName: 'db-', ...hook('PreSync') })]);
   const { status } = await releases.ready('HookFailed');
-  expect(status?.hooks?.[0]?.message).toContain('is no hook: rename the hook, or delete that object');
+  expect(status?.hooks?.[0]?.message).toContain('a Secret with its name was made by hand');
   expect(await uidOf('secrets/db')).toBe(uid);
   await releases.cluster.kubectl('delete', 'secret', 'db', '-n', releases.namespace);
   await releases.sync();

@@ -157,7 +157,7 @@ describe('A deadline that expires', () => {
   );
 
   test('rolls back without prune, and names the objects of the failed render', LONG_ONLY, async () => {
-    await healthy(specOf('OnReleaseFailure'));
+    await healthy(specOf('OnReleaseFailure', { syncPolicy: { prune: { orphaned: false } } }));
     await releases.inline(version(2, { fail: 'crash' }));
     await releases.ready('RolledBack');
     expect(await releases.find('configmaps/only-2')).toBeDefined();

@@ -33,8 +33,8 @@ async function install(spec = {}) {
   return (await releases.ready('Applied')).status?.lastSuccessful?.renderRef;
 }
 
-test('Without healthAssessment no wave waits, but Ready, other Releases and rollback go by health', async () => {
-  const good = await install();
+test('With wait: false no wave waits, but Ready, other Releases and rollback go by health', async () => {
+  const good = await install({ healthAssessment: { wait: false } });
   for (const version of [2, 3]) {
     await releases.inline(sourceOf(web(version, UNREADY), GATED));
     await releases.until(({ status }) => status?.history?.length === version);

@@ -85,10 +85,10 @@ test('The delete policies of hooks hold when the version is rolled back', async 
   expect([await job('smoke'), await releases.find('serviceaccounts/check')]).toEqual([undefined, undefined]);
 });
 
-test('Hooks after the install wait until the application is healthy', async () => {
+test('With postHooksAfter: Healthy, hooks after the install wait until the application is healthy', async () => {
   await create(
     [sourceOf(deploymentIn({ wave: 0 }, 'web', { fail: 'unready' })), hookJob('smoke', 'post-install')],
-    { healthAssessment: {} },
+    { content: { type: 'helm', helm: { postHooksAfter: 'Healthy' } } },
   );
   await releases.until(
     ({ status }) => status?.hooks?.[0]?.message === 'it runs when all objects are healthy',

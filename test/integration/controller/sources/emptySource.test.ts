@@ -99,7 +99,7 @@ describe('A source without objects and with the annotation allow-empty', () => {
   });
 
   test('keeps the objects without prune, and names them', async () => {
-    await createApplied({ syncPolicy: {} });
+    await createApplied({ syncPolicy: { prune: { orphaned: false } } });
     await releases.patch({ ...allow('true'), spec: { source: { inline: '---\n' } } });
     await releases.untilPruneWaits('ConfigMap one');
     for (const name of ['one', 'two']) expect(await releases.find(`configmaps/${name}`)).toBeDefined();

@@ -251,7 +251,10 @@ test('An object whose labels were removed is deleted with its Release because of
 
 describe('A suspended Release whose inventory was deleted', () => {
   test('deletes only its own objects when it is deleted', async () => {
-    await releases.create({ source: { inline: documents(configMapYaml('web'), configMapYaml('left')) } });
+    await releases.create({
+      source: { inline: documents(configMapYaml('web'), configMapYaml('left')) },
+      syncPolicy: { prune: { orphaned: false } },
+    });
     await releases.ready('Applied');
     // Without prune, the object is kept, and so are its labels.
     await releases.inline(documents(configMapYaml('web'), configMapYaml('other')));

@@ -308,7 +308,8 @@ test('After a restore that lacks what hooks had made, the Release is not ready u
 });
 
 test('After a restore, a second sync request does not drop the hook that waits for health', async () => {
-  await createChart(releases, chartOf(WEB, SECRET, RULES), { healthAssessment: {} });
+  const content = { type: 'helm', helm: { postHooksAfter: 'Healthy' } } as const;
+  await createChart(releases, chartOf(WEB, SECRET, RULES), { content });
   await releases.ready('Applied');
   const backup = await backUp();
   await loseNamespace();

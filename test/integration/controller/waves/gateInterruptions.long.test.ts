@@ -41,9 +41,9 @@ test('A restart of the controller does not change the status of a healthy Releas
   expect(after.status?.health).toEqual({ healthy: 2, progressing: 0, degraded: 0, unknown: 0 });
 });
 
-test('Without healthAssessment, a waiting wave is applied', async () => {
+test('With wait: false, a waiting wave is applied', async () => {
   await held();
-  await releases.patch({ spec: { healthAssessment: null } });
+  await releases.patch({ spec: { healthAssessment: { wait: false } } });
   await releases.applied();
   expect(await releases.find('configmaps/front')).toBeDefined();
 });

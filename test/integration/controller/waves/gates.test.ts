@@ -79,8 +79,8 @@ test('A wave that is not healthy in time fails and blocks the next one until it 
   expect(await releases.find('configmaps/front')).toBeDefined();
 });
 
-test('Without healthAssessment, no wave waits', async () => {
-  await releases.create({ source: { inline: shop({ fail: 'crash' }) } });
+test('With wait: false, no wave waits', async () => {
+  await releases.create({ source: { inline: shop({ fail: 'crash' }) }, healthAssessment: { wait: false } });
   expect(condition(await releases.applied(), 'Ready')).toMatchObject({ status: 'False' });
   expect(await releases.find('configmaps/front')).toBeDefined();
 });
@@ -175,7 +175,7 @@ test('A custom resource with conditions blocks the next wave until its controlle
   await releases.ready('Applied');
 });
 
-test('Without healthAssessment, an object that could not be applied is not reported as healthy', async () => {
+test('An object that could not be applied is not reported as healthy', async () => {
   const group = `${releases.namespace}.example.com`;
   const inline = documents(boatCrdYaml(group), boatYaml(group, 'ferry', '{masts: many}'));
   await releases.create({ source: { inline } });

@@ -75,8 +75,11 @@ test('A purged Job runs again in a new render', async () => {
   await releases.untilGone('jobs', 'migrate');
 });
 
-test('Without healthAssessment, an object is purged as soon as its purge wave is applied', async () => {
-  await releases.create({ source: { inline: source('one', { fail: 'unready' }) } });
+test('With wait: false, an object is purged as soon as its purge wave is applied', async () => {
+  await releases.create({
+    source: { inline: source('one', { fail: 'unready' }) },
+    healthAssessment: { wait: false },
+  });
   await releases.ready('Applied');
   await releases.untilGone('jobs', 'migrate');
   expect(await entryOfJob()).toMatchObject({ purged: true });

@@ -109,9 +109,10 @@ describe('An inline source', () => {
   );
 
   it.each([
-    ['convoy.kumodo.io/syncwave', 'did you mean convoy.kumodo.io/sync-wave?'],
-    ['convoy.kumodo.com/sync-wave', 'has no effect on Convoy; did you mean convoy.kumodo.io/sync-wave?'],
-    ['convoy.kumodo.io/colour', 'is not an annotation of Convoy and has no effect'],
+    ['convoy.kumodo.io/syncwave', 'the render is rejected; did you mean convoy.kumodo.io/sync-wave?'],
+    ['convoy.kumodo.com/sync-wave', 'the render is rejected; did you mean convoy.kumodo.io/sync-wave?'],
+    ['convoy.kumodo.io/colour', 'is not an annotation of Convoy: the render is rejected'],
+    ['convoy.kumodo.io/update-policy', 'is "1": the render is rejected; allowed is '],
     ['convoy.kumodo.io/sync', 'has no effect here: it belongs on a Release'],
   ])('causes a warning if it contains the annotation %s', async (name, words) => {
     const review = await reviewOf({ source: { inline: document('web', { [name]: '1' }) } });

@@ -21,7 +21,7 @@ async function warningsOf(spec: object): Promise<string[]> {
 
 describe('A Release does not cause a warning', () => {
   it.each([
-    ['a gate with health assessment', { ...waves({ 'sync-strategy': 'waitForHealthy' }), ...healthy }],
+    ['a gate without settings', waves({ 'sync-strategy': 'waitForHealthy' })],
     [
       'a gate timeout that is shorter than the deadline',
       { ...waves({ 'sync-strategy': 'waitForHealthyWithTimeout', 'sync-timeout': '1m' }), ...healthy },
@@ -37,7 +37,6 @@ describe('A Release does not cause a warning', () => {
       {
         ...healthy,
         failurePolicy: { rollback: 'OnWaveFailure' },
-        syncPolicy: { prune: { orphaned: true } },
       },
     ],
     ['a policy without rollback', { ...healthy, failurePolicy: { rollback: 'Never' } }],
@@ -47,25 +46,7 @@ describe('A Release does not cause a warning', () => {
 });
 
 describe('A Release causes a warning', () => {
-  const NO_WAVE_WAITS =
-    'but without spec.healthAssessment no wave waits: set spec.healthAssessment, or use waitForApplied';
-
   it.each([
-    [
-      'a gate of objects without health assessment',
-      waves({ 'sync-strategy': 'waitForHealthy' }),
-      `wave 1 (ConfigMap b in apps) uses waitForHealthy, ${NO_WAVE_WAITS}`,
-    ],
-    [
-      'a gate of a mutation without health assessment',
-      syncWave({ wave: 1, strategy: 'waitForHealthyWithTimeout' }),
-      `spec.mutations[0].waveStrategy.strategy uses waitForHealthyWithTimeout, ${NO_WAVE_WAITS}`,
-    ],
-    [
-      'a gate of the default strategy without health assessment',
-      { syncPolicy: { defaultStrategy: 'waitForHealthy' } },
-      `spec.syncPolicy.defaultStrategy uses waitForHealthy, ${NO_WAVE_WAITS}`,
-    ],
     [
       'a deadline without a failure policy',
       { healthAssessment: { deadline: '1m' } },
@@ -118,7 +99,11 @@ describe('A Release causes a warning', () => {
     ],
     [
       'a rollback policy without pruning',
-      { ...healthy, failurePolicy: { rollback: 'OnReleaseFailure' } },
+      {
+        ...healthy,
+        failurePolicy: { rollback: 'OnReleaseFailure' },
+        syncPolicy: { prune: { orphaned: false } },
+      },
       'spec.failurePolicy.rollback: after a rollback (OnReleaseFailure), objects that exist only in the failed render remain on the cluster',
     ],
   ])('for %s', async (_, spec, message) => {

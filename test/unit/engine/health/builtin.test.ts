@@ -202,8 +202,7 @@ describe('PodDisruptionBudget', () => {
       '0 of 1 pod',
     ],
     ['no status yet', {}, 'Progressing', 'not processed it yet'],
-    ['the last computation failed recently', of({ conditions: [sync(5)] }), 'Progressing', 'SyncFailed'],
-    ['the computation has failed for a while', of({ conditions: [sync(60)] }), 'Degraded', 'SyncFailed'],
+    ['it cannot be computed', of({ conditions: [sync(60)] }), 'Healthy', 'allows no eviction'],
   ]);
 });
 

@@ -141,31 +141,27 @@ test.each([
   expect(JSON.stringify(ofHelm(config, manifest).release).includes('canary')).toBe(isPrinted);
 });
 
-const PRUNES = { orphaned: true };
+const KEEPS = { orphaned: false };
 const synced = (policy: string) => application(`source: {${GIT}}, syncPolicy: {${policy}}`);
 
 test.each([
-  ['an Application that prunes', synced('automated: {prune: true}'), PRUNES],
+  ['an Application that prunes', synced('automated: {prune: true}'), undefined],
   [
     'an Application that prunes last',
     synced('automated: {prune: true}, syncOptions: [PruneLast=true]'),
-    { ...PRUNES, after: 'Healthy' },
+    { after: 'Healthy' },
   ],
-  ['an Application that does not prune', synced('automated: {}'), undefined],
-  [
-    'an Application with Prune=false',
-    synced('automated: {prune: true}, syncOptions: [Prune=false]'),
-    undefined,
-  ],
-  ['a Kustomization that prunes', flux('Kustomization', 'prune: true'), PRUNES],
-  ['a Kustomization that does not prune', flux('Kustomization', 'prune: false'), undefined],
-  ['a HelmRelease', flux('HelmRelease', 'interval: 5m'), PRUNES],
+  ['an Application that does not prune', synced('automated: {}'), KEEPS],
+  ['an Application with Prune=false', synced('automated: {prune: true}, syncOptions: [Prune=false]'), KEEPS],
+  ['a Kustomization that prunes', flux('Kustomization', 'prune: true'), undefined],
+  ['a Kustomization that does not prune', flux('Kustomization', 'prune: false'), KEEPS],
+  ['a HelmRelease', flux('HelmRelease', 'interval: 5m'), undefined],
 ])('A Release prunes as the other tool does, without a grace: %s', (_, text, prune) => {
   expect(imported(text).map(({ release }) => release?.spec.syncPolicy?.prune)).toEqual([prune]);
 });
 
 test('The Release for a Helm release prunes without a grace', () => {
-  expect(ofHelm({}, '').release?.spec.syncPolicy?.prune).toEqual(PRUNES);
+  expect(ofHelm({}, '').release?.spec.syncPolicy?.prune).toEqual(undefined);
 });
 
 function ofHelm(config: object, manifest: string, status = 'deployed') {

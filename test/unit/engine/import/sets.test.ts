@@ -49,10 +49,10 @@ const template = (name: string, source: string) => `
       source: {repoURL: "https://git.example/a", ${source}}`;
 
 test.each([
-  ['only the set prunes', 'sync', false, undefined],
-  ['only its Releases prune', 'create-update', true, { orphaned: true }],
-  ['both prune', 'sync', true, { orphaned: true }],
-  ['nothing prunes', 'create-update', false, undefined],
+  ['only the set prunes', 'sync', false, { orphaned: false }],
+  ['only its Releases prune', 'create-update', true, undefined],
+  ['both prune', 'sync', true, undefined],
+  ['nothing prunes', 'create-update', false, { orphaned: false }],
 ])('The template prunes as the Applications do, without a grace: %s', async (_, policy, prunes, prune) => {
   const releases = await releasesOf(`
   generators: [{clusters: {}}]

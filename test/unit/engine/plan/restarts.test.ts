@@ -42,7 +42,24 @@ test.each([
   ['the key in an init container', workload(variable('changed'), { list: 'initContainers' }), true],
   ['another key as a variable', workload(variable('same')), false],
   ['a Secret of that name', workload(variable('changed', 'secretKeyRef')), false],
-  ['the whole folder', workload(mount({}), WHOLE), false],
+  ['the whole folder', workload(mount({}), WHOLE), true],
+  ['the folder in an init container', workload(mount({}), { ...WHOLE, list: 'initContainers' }), true],
+  [
+    'a folder with other keys',
+    workload(mount({}), { volume: { configMap: { name: 'settings', items: [ITEMS[1]] } } }),
+    false,
+  ],
+  ['the folder in a reloader', workload({ ...mount({}), name: 'config-reloader' }, WHOLE), false],
+  [
+    'the folder in a reloader, with always',
+    workload({ ...mount({}), name: 'reloader' }, { ...WHOLE, annotations: { [RESTART]: 'always' } }),
+    true,
+  ],
+  [
+    'the key with subPath in a reloader',
+    workload({ ...mount({ subPath: 'changed' }), name: 'reloader' }, WHOLE),
+    true,
+  ],
   ['the key with subPath', workload(mount({ subPath: './changed' }), WHOLE), true],
   ['another key with subPath', workload(mount({ subPath: 'same' }), WHOLE), false],
   ['any key with subPathExpr', workload(mount({ subPathExpr: '$(A)' }), WHOLE), true],
@@ -55,20 +72,10 @@ test.each([
     true,
   ],
   ['it in a DaemonSet', workload(ALL, { kind: 'DaemonSet' }), true],
-  ['it in a StatefulSet', workload(ALL, { kind: 'StatefulSet' }), false],
-  [
-    'it in a StatefulSet with always',
-    workload(ALL, { kind: 'StatefulSet', annotations: { [RESTART]: 'always' } }),
-    true,
-  ],
+  ['it in a StatefulSet', workload(ALL, { kind: 'StatefulSet' }), true],
   ['it with never', workload(ALL, { annotations: { [RESTART]: 'never' } }), false],
   ['it with Once', workload(ALL, { annotations: { [UPDATE_POLICY]: 'Once' } }), false],
-  ['it with Reloader', workload(ALL, { annotations: { 'reloader.stakater.com/auto': 'true' } }), false],
-  [
-    'it with a list for Reloader',
-    workload(ALL, { annotations: { 'configmap.reloader.stakater.com/reload': 'a' } }),
-    false,
-  ],
+  ['it with Reloader', workload(ALL, { annotations: { 'reloader.stakater.com/auto': 'true' } }), true],
 ])('A key of a ConfigMap changes, and a workload reads %s', (_, reader, isRestarted) => {
   const [before, after] = ['a', 'b'].map((changed) => [config({ data: { changed, same: 'x' } })]);
   expect(restarts(reader, before ?? [], after ?? [])).toBe(isRestarted);

@@ -22,7 +22,6 @@ const entry = (renderRef: string, number: number, more = {}) => ({
 });
 const releaseOf = (status: object, spec = {}) =>
   ({ metadata: { name: 'shop', namespace: 'apps' }, spec: { source: {}, ...spec }, status }) as Release;
-const ASSESSED = { healthAssessment: {} };
 
 /** The status after one reconcile that applies a render. */
 function applied(status: object, renderRef: string, isHealthy: boolean, spec = {}) {
@@ -35,22 +34,24 @@ function applied(status: object, renderRef: string, isHealthy: boolean, spec = {
   return statusOf(releaseOf({ ...status, format: 8 }, spec), progress as never, new Date(AT));
 }
 
-describe('Without healthAssessment', () => {
-  const status = applied(applied({}, 'a', true), 'b', false);
+const UNWAITED = { healthAssessment: { wait: false } };
+
+describe('With healthAssessment.wait: false', () => {
+  const status = applied(applied({}, 'a', true, UNWAITED), 'b', false, UNWAITED);
 
   it('lastHealthy is each render, but only the healthy one has passed', () => {
     expect(status.lastHealthy?.renderRef).toBe('b');
-    expect(isProven(releaseOf(status), 'b')).toBe(false);
-    expect(lastPassed(releaseOf(status))?.renderRef).toBe('a');
+    expect(isProven(releaseOf(status, UNWAITED), 'b')).toBe(false);
+    expect(lastPassed(releaseOf(status, UNWAITED))?.renderRef).toBe('a');
     expect(status.conditions?.find(({ type }) => type === 'Ready')?.status).toBe('False');
   });
 
   it('a version passes when it becomes healthy later', () => {
-    expect(isProven(releaseOf(applied(status, 'b', true)), 'b')).toBe(true);
+    expect(isProven(releaseOf(applied(status, 'b', true, UNWAITED), UNWAITED), 'b')).toBe(true);
   });
 
-  it.each(['b', 'c'])('adding the setting with version %s makes the crashing one no way back', (next) => {
-    const after = applied(status, next, false, ASSESSED);
+  it.each(['b', 'c'])('removing the setting with version %s makes the crashing one no way back', (next) => {
+    const after = applied(status, next, false);
     expect(after.lastHealthy?.renderRef).toBe('a');
     expect(after.history?.filter(({ unproven }) => unproven !== true)).toMatchObject([id('a')]);
   });

@@ -119,3 +119,28 @@ test.each([
     )?.is;
   expect([judge('a'), judge('b')]).toEqual([undefined, waits ? 'waiting' : undefined]);
 });
+
+const OF_VAULT = { git: { url: 'https://git.example/vault.git' } };
+const OPEN_TEST = { hookSync: { renderRef: 'new', passed: ['apply'] }, hooks: [{ phase: 'postSync' }] };
+
+test.each([
+  ['another source', OF_VAULT, { awaitsUser: true }, true],
+  ['the same source', source, { awaitsUser: true }, false],
+  ['another source, and a pod that is not ready', OF_VAULT, {}, false],
+  ['another source, and a hook that has not passed', OF_VAULT, { awaitsUser: true, ...OPEN_TEST }, false],
+])('A dependency with old OnDelete pods passes or not, if it has %s', (_, its, more, passes) => {
+  const conditions = [
+    { type: 'Applied', status: 'True', reason: 'Applied' },
+    { type: 'Healthy', status: 'False', reason: 'Progressing' },
+    { type: 'Ready', status: 'False', reason: 'Progressing' },
+  ].map((one) => ({ ...one, observedGeneration: 1 }));
+  const applied = { renderRef: 'new', revision: 'new' };
+  const inputs = sourceInputs({ source: its }, { own: { revision: 'new' } });
+  const vault = release('vault', {
+    spec: { source: its },
+    status: { conditions, inputs, lastAttempted: applied, lastSuccessful: applied, ...more },
+  });
+  const shop = release('shop', { spec: { source, syncPolicy: { dependsOn: [{ name: 'vault' }] } } });
+  const render = { inputs: comparable({ source }, inputsAt('new')), since: 0 };
+  expect(judgeDependencies(shop, new Map([['shop/vault', vault]]), render, 0) === undefined).toBe(passes);
+});

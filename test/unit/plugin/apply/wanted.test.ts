@@ -118,7 +118,7 @@ test('The same files in another folder give the same Secret', async () => {
 const CAREFUL = {
   healthAssessment: { deadline: '5m0s' },
   failurePolicy: { rollback: 'OnWaveFailure' },
-  syncPolicy: { prune: { orphaned: true, after: 'Healthy' } },
+  syncPolicy: { prune: { after: 'Healthy' } },
 };
 const GIT = { url: 'https://git.example/shop.git' };
 const CHART = { url: 'oci://registry.example/charts', name: 'shop' };
@@ -134,7 +134,8 @@ test.for<[string, ReleaseSpec | undefined, object]>([
     undefined,
     {
       source: { chart: { ...CHART, semver: '6.x' } },
-      syncPolicy: { prune: { orphaned: false, after: 'Healthy' } },
+      healthAssessment: { wait: false },
+      syncPolicy: { prune: { orphaned: false } },
     },
   ],
   [

@@ -63,7 +63,7 @@ describe('lint', () => {
     ],
     [
       'a warning about a valid Release',
-      `${RELEASE}spec: {source: {configMap: {name: shop}}, healthAssessment: {deadline: 5m}, failurePolicy: {rollback: OnReleaseFailure}}`,
+      `${RELEASE}spec: {source: {configMap: {name: shop}}, healthAssessment: {deadline: 5m}, failurePolicy: {rollback: OnReleaseFailure}, syncPolicy: {prune: {orphaned: false}}}`,
       [expect.stringMatching(/^warning: spec\.failurePolicy\.rollback/)],
     ],
     [

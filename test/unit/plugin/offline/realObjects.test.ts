@@ -22,6 +22,9 @@ const ACCEPTED: Readonly<Record<string, readonly HealthState[]>> = {
   Missing: ['Degraded', 'Progressing'],
 };
 
+/** A budget that cannot be computed fails no version. It is the only object that is Healthy although Argo CD calls it Degraded. */
+const UNCOMPUTED_BUDGET = 'policy/PodDisruptionBudget/02.yaml';
+
 /** Where Convoy differs from Argo CD on purpose. */
 const DIFFERENT = [
   'apps.kruise.io/AdvancedCronJob/01.yaml',
@@ -70,7 +73,9 @@ describe('health check of real objects', NEEDS_DATA, () => {
   }
 
   it('agrees with the rules that come with Convoy, except where it differs on purpose', () => {
-    const found = differences(rules);
+    const all = differences(rules);
+    const found = all.filter(({ file }) => file !== UNCOMPUTED_BUDGET);
+    expect(all).toContainEqual(expect.objectContaining({ file: UNCOMPUTED_BUDGET, state: 'Healthy' }));
     expect(found.map(({ file }) => file).toSorted()).toEqual(DIFFERENT);
     expect(found.length / expected.length).toBeLessThanOrEqual(0.03);
     expect(found.filter((one) => one.expect === 'Degraded' && one.state === 'Healthy')).toEqual([]);

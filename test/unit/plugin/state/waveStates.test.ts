@@ -121,8 +121,9 @@ describe('waveStates', () => {
     expect(states(assessed({ waves: waves.map((number) => applied(number)) }), entries)).toEqual(expected);
   });
 
-  it('shows health, but no gates, without healthAssessment', () => {
-    const of = release({ lastAttempted: ATTEMPT, waves: [applied(0), applied(1)] });
+  it('shows health, but no gates, with healthAssessment.wait: false', () => {
+    const gated = release({ lastAttempted: ATTEMPT, waves: [applied(0), applied(1)] });
+    const of = { ...gated, spec: { ...gated.spec, healthAssessment: { wait: false } } };
     const waves = waveStates(of, [entry(), entry({ wave: 1, ...unlimited })], NOW);
     expect(waves.map(({ progress, gate, healthy: number }) => [progress.phase, gate, number])).toEqual([
       ['applied', undefined, 0],
