@@ -1,4 +1,4 @@
-// docs/on-call/README.md
+// The commands that need no name if a namespace has exactly one Release.
 import { expect, test } from 'vitest';
 import { configMapIn, sourceOf } from '../../support/wavedObjects.ts';
 import { ends } from '../apply/fixture.ts';
