@@ -146,7 +146,7 @@ async function createWaiting(client: KubeClient, namespace: string, index: numbe
     apiVersion: API_VERSION,
     kind: 'Release',
     metadata: { name: `web-${index}`, namespace },
-    spec: { source: { inline: sourceOf(...source) }, healthAssessment: {} },
+    spec: { source: { inline: sourceOf(...source) }, healthAssessment: { stableFor: '0s' } },
   });
 }
 

@@ -28,7 +28,7 @@ export async function gapsBetweenWaves(say: (line: string) => void): Promise<num
         await createRelease(cluster.api, {
           namespace,
           name,
-          spec: { source: { inline: sourceOf(...objects) }, healthAssessment: {} },
+          spec: { source: { inline: sourceOf(...objects) }, healthAssessment: { stableFor: '0s' } },
         });
         await waitForReady(cluster.api, { namespace, name }, 'Applied', 120_000);
       }
