@@ -77,7 +77,10 @@ export class ReportingMembers {
     return {
       source: { inline: JSON.stringify(deployment) },
       content: { variables: { version } },
-      healthAssessment: { report: { podSelector: { matchLabels: labels }, port, interval: '1s' } },
+      healthAssessment: {
+        stableFor: '0s',
+        report: { podSelector: { matchLabels: labels }, port, interval: '1s' },
+      },
     };
   }
 

@@ -67,7 +67,7 @@ export class Estate {
       spec: {
         source,
         content: { variables: { account } },
-        healthAssessment: { deadline: '10m' },
+        healthAssessment: { deadline: '10m', stableFor: '0s' },
         ...settings,
       },
     });
