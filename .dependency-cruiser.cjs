@@ -66,10 +66,10 @@ module.exports = {
     },
     {
       name: 'one-door',
-      comment: 'the steps between stored formats are only reached through door.ts, charts.ts and crds.ts',
+      comment: 'the steps between stored formats are only reached through migrate.ts, charts.ts and crds.ts',
       severity: 'error',
       from: { pathNot: '^(engine/migrate|test)/' },
-      to: { path: '^engine/migrate/', pathNot: '/(door|charts|crds)\\.ts$' },
+      to: { path: '^engine/migrate/', pathNot: '/(migrate|charts|crds)\\.ts$' },
     },
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {

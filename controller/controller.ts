@@ -17,9 +17,9 @@ import { RuleCatalogue } from './health/ruleCatalogue.ts';
 import { RuleSetStatuses } from './health/ruleSetStatuses.ts';
 import { ClusterWaves } from './observer/clusterWaves.ts';
 import { SetRevisions } from './store/revisions.ts';
-import { Questions } from './observer/questions.ts';
+import { OwnershipQueries } from './observer/ownershipQueries.ts';
 import { StaleStatuses } from './observer/staleStatuses.ts';
-import { Heirs } from './deletion/heirs/heirs.ts';
+import { NextOwners } from './deletion/owners/nextOwners.ts';
 import { WatchedReleases } from './observer/watchedReleases.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
@@ -28,7 +28,7 @@ import { watchPushes } from './push/relay.ts';
 import { reportRuleFault } from './release/outcome/events.ts';
 import { BACKOFF, ReleaseLoop } from './releaseLoop.ts';
 import { WantedObjectsCache } from './render/wantedObjectsCache.ts';
-import { RenderTurns } from './render/turns.ts';
+import { RenderSemaphore } from './render/semaphore.ts';
 import { Reports } from './reports/reports.ts';
 import { ServiceAccounts } from './run/serviceAccounts.ts';
 import type { Services } from './run/services.ts';
@@ -182,7 +182,7 @@ export class Controller {
       now: this.#base.now,
       rulesOf: (release) => this.#rules.rulesOf(release),
       onRuleFault: (rule, release, fault) => this.#rules.failed(rule, release, fault),
-      onNews: (change, object) => this.#loop.objectChanged(change, object),
+      onObjectChange: (change, object) => this.#loop.objectChanged(change, object),
       onFault,
       onMissed: (type, objects) => {
         this.#base.metrics.missedEvents.inc(objects);
@@ -224,12 +224,12 @@ export class Controller {
     );
     const observer = manager.add(this.#observe(home, fault), remembering);
     const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
-    const questions = new Questions(this.#releases, {
+    const ownershipQueries = new OwnershipQueries(this.#releases, {
       wake: (key, delayMs) => this.#queue.add(key, delayMs),
       limitMs: this.#options.pruneWaitMs,
     });
     const readAgain = (key: string): void => {
-      questions.unread.changed(key);
+      ownershipQueries.unread.changed(key);
       wake(key);
     };
     const remoteSources = new RemoteSources({
@@ -252,13 +252,15 @@ export class Controller {
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
-      heirs: new Heirs(this.#releases, wake, (one, other) => this.#clusters.sharesTarget(one, other)),
-      questions: manager.add(questions, remembering),
+      nextOwners: new NextOwners(this.#releases, wake, (one, other) =>
+        this.#clusters.sharesTarget(one, other),
+      ),
+      ownershipQueries: manager.add(ownershipQueries, remembering),
       others: this.#others(inventories),
       stale: new StaleStatuses(),
       revisions: new SetRevisions(home.client, log),
       wantedObjects: new WantedObjectsCache(),
-      renderTurns: new RenderTurns(),
+      renderSemaphore: new RenderSemaphore(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),
       loginsOf:

@@ -19,7 +19,7 @@ import { timed } from './store/timed.ts';
 import type { LocalCommand } from './run/services.ts';
 import { SecretStore } from './store/secrets.ts';
 import { RENDER_SECRET_TYPE } from '../api/storedRender.ts';
-import { opened } from '../engine/migrate/door.ts';
+import { migrated } from '../engine/migrate/migrate.ts';
 import { DEFAULTS } from '../api/limits.ts';
 
 interface Shared {
@@ -79,7 +79,7 @@ export function createController(unfenced: Transport, fence: Fence, shared: Shar
 function clusterOf(transport: Transport, namespace: string | undefined, log: Log): TargetCluster {
   const client = new KubeClient(transport, {
     namespace,
-    open: opened,
+    open: migrated,
     onWarning: (warning, request) => log.debug({ request }, warning),
   });
   return {

@@ -22,7 +22,7 @@ export async function findLive<T extends KubeObject = KubeObject>(
 }
 
 /** Selects objects of one namespace by name or by labels. */
-export interface Sought {
+export interface ObjectSelector {
   namespace: string;
   name?: string | undefined;
   /** Used if no name is given. An empty selector matches all objects. */
@@ -45,7 +45,7 @@ export interface FoundObjects<T> {
 export async function findObjects<T extends KubeObject>(
   client: KubeClient,
   resource: ApiResource,
-  { namespace, name, selector = {}, limit }: Sought,
+  { namespace, name, selector = {}, limit }: ObjectSelector,
 ): Promise<FoundObjects<T>> {
   if (name !== undefined) {
     const found = await findLive<T>(client, resource, { namespace, name });

@@ -7,9 +7,9 @@ import type { Verb } from './verbs/verb.ts';
 
 /** The `--help` text of a command, of a noun such as `release`, or of the whole program if there are no words. */
 export function helpText(words: readonly string[], width: number): string {
-  const room = Math.min(width, MAX_WIDTH);
+  const freeWidth = Math.min(width, MAX_WIDTH);
   const verb = VERBS.find(({ path }) => path.join(' ') === words.join(' '));
-  return textOf(verb === undefined ? overview(words, room) : verbHelp(verb, room));
+  return textOf(verb === undefined ? overview(words, freeWidth) : verbHelp(verb, freeWidth));
 }
 
 const PROGRAM = 'kubectl convoy';

@@ -6,7 +6,7 @@ import { WorkQueue } from '../runtime/queue/workQueue.ts';
 import type { Log } from '../runtime/program/log.ts';
 import type { Metrics } from './base/metrics.ts';
 import { GivenCertificate } from './certificates/given.ts';
-import { CertificateKeeper } from './certificates/keeper.ts';
+import { CertificateRotator } from './certificates/rotator.ts';
 import { bundleOf, type KeyPair, type Material, validityOf } from './certificates/material.ts';
 import type { SecretWatch } from './certificates/secret.ts';
 import { FleetCache } from './fleet/fleetCache.ts';
@@ -52,7 +52,7 @@ export class Webhook {
   readonly #reviewer = new Reviewer();
   readonly #upkeep: WorkQueue;
   readonly #secret: SecretWatch;
-  readonly #certificates: CertificateKeeper | GivenCertificate;
+  readonly #certificates: CertificateRotator | GivenCertificate;
   readonly #registration: Configurations | undefined;
   readonly #certified = Promise.withResolvers<KeyPair>();
   #material: Material | undefined;
@@ -81,7 +81,7 @@ export class Webhook {
     this.#secret = secret;
     this.#certificates = options.givenCertificates
       ? new GivenCertificate(secret, log, (serving) => this.#serve(serving))
-      : new CertificateKeeper({
+      : new CertificateRotator({
           client,
           at,
           secret,
@@ -170,7 +170,7 @@ export class Webhook {
         const verb = request.operation === 'CREATE' ? request.fleetVerb : undefined;
         const isNeeded = isValidated ? verb === 'approve' : verb === 'bypass' && this.#hasWindows(request);
         if (verb !== undefined && isNeeded) request.hasFleetVerb = await access.hasFleetVerb(request, verb);
-        return { request, verdict: request.obstacle ?? (await decide(request, access)) };
+        return { request, verdict: request.blocker ?? (await decide(request, access)) };
       };
     const handlers = {
       [VALIDATE_PATH]: whenReady((request, access) => validate(request, { ...services, access }), true),

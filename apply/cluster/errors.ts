@@ -32,6 +32,6 @@ export class OwnershipConflict extends Error {
   /** UIDs of the objects that the Release would take if their owner gave them up. */
   awaited: readonly string[] = [];
   /** A line for each object, by its key. */
-  obstacles: ReadonlyMap<string, string> = new Map();
+  blockers: ReadonlyMap<string, string> = new Map();
   override name = 'OwnershipConflict';
 }

@@ -61,9 +61,9 @@ export async function readKubeconfig({ secret, text }: ClusterKubeconfig): Promi
   const { name } = secret.metadata;
   try {
     const config = await untrustedConnection(text);
-    const obstacle = obstacleIn(config);
-    if (obstacle === undefined) return config;
-    throw refusedKubeconfig(name, obstacle);
+    const blocker = blockerIn(config);
+    if (blocker === undefined) return config;
+    throw refusedKubeconfig(name, blocker);
   } catch (error) {
     if (error instanceof ConfigError) throw refusedKubeconfig(name, error.message);
     throw error;
@@ -71,7 +71,7 @@ export async function readKubeconfig({ secret, text }: ClusterKubeconfig): Promi
 }
 
 /** What no later attempt to connect can overcome. It quotes no value. */
-function obstacleIn(config: ConnectionConfig): string | undefined {
+function blockerIn(config: ConnectionConfig): string | undefined {
   const { proxyUrl, token = '', server, insecure, caPem, certPem, keyPem } = config;
   if (proxyUrl !== undefined)
     return 'it sets proxy-url, and a proxy could reach addresses that the controller must not – remove proxy-url';

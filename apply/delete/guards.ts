@@ -4,39 +4,39 @@ import { keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/obj
 import { labelledRelease } from '../../api/ownership.ts';
 import { type Selector, selects } from '../../engine/mutations/target.ts';
 import { isNetworkPolicy, NETWORK_POLICY } from '../../engine/prune/guard.ts';
-import type { GuardedPod, Surroundings } from '../../engine/prune/snapshot.ts';
+import type { GuardedPod, ClusterSnapshot } from '../../engine/prune/snapshot.ts';
 import { isOver } from '../../engine/prune/users.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
-import type { Nearby } from './nearby.ts';
+import type { RelatedCache } from './relatedCache.ts';
 
 export async function guardedPods(
-  nearby: Nearby,
+  related: RelatedCache,
   leaving: readonly ObjectKey[],
   isData: (key: ObjectKey) => boolean,
-): Promise<Surroundings['guarded']> {
+): Promise<ClusterSnapshot['guarded']> {
   const withData = new Set(leaving.filter(isData).map(({ namespace }) => namespace));
   const own = leaving.filter((key) => isNetworkPolicy(key) && withData.has(key.namespace));
   const keys = new Set(own.map(keyString));
   const found = new Map<string, GuardedPod[] | 'Unseen'>();
-  for (const key of own) found.set(keyString(key), await podsOf(nearby, key, keys));
+  for (const key of own) found.set(keyString(key), await podsOf(related, key, keys));
   return found;
 }
 
 /** @param leaving the keys of all policies that leave */
 async function podsOf(
-  nearby: Nearby,
+  related: RelatedCache,
   key: ObjectKey,
   leaving: ReadonlySet<string>,
 ): Promise<GuardedPod[] | 'Unseen'> {
   const [policies, pods] = await Promise.all([
-    nearby.list(NETWORK_POLICY, key.namespace),
-    nearby.list({ group: '', kind: 'Pod' }, key.namespace),
+    related.list(NETWORK_POLICY, key.namespace),
+    related.list({ group: '', kind: 'Pod' }, key.namespace),
   ]);
   if (policies === undefined || pods === undefined) return 'Unseen';
   const policy = policies.find(({ metadata }) => metadata.name === key.name);
   const staying = policies.filter((one) => !leaving.has(keyString(keyOf(one))));
   const describe = async (pod: KubeObject): Promise<GuardedPod> => {
-    const owners = await nearby.ownersOf(pod);
+    const owners = await related.ownersOf(pod);
     return {
       uids: [pod.metadata.uid ?? '', ...owners.uids],
       isOfRelease: [pod, ...owners.live].some((one) => labelledRelease(one) !== undefined),

@@ -3,11 +3,11 @@ import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts'
 import { isOwnedBy } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { claimsIn, isClaim, isFromTemplates, objectsNamedBy } from '../../engine/plan/successors.ts';
-import type { LeavingEntry, User } from '../../engine/prune/snapshot.ts';
+import type { PruneCandidate, User } from '../../engine/prune/snapshot.ts';
 import { asUser, isOver } from '../../engine/prune/users.ts';
 import { wasHook } from '../../engine/objects/markHook.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
-import type { Nearby } from './nearby.ts';
+import type { RelatedCache } from './relatedCache.ts';
 
 const DEPLOYMENT = { group: 'apps', kind: 'Deployment' };
 const STATEFUL_SET = { group: 'apps', kind: 'StatefulSet' };
@@ -35,49 +35,49 @@ export interface UserSearch {
   release?: Release;
   namespace: string;
   /** The objects whose users are wanted. */
-  used: readonly LeavingEntry[];
+  used: readonly PruneCandidate[];
   /** The live claims, if all workloads that mount one are wanted too. */
   claims: readonly ObjectKey[];
 }
 
 /** @returns `isUnseen`: neither pods nor their usual workloads may be listed. Other kinds that may not be listed are left out */
 export async function usersIn(
-  nearby: Nearby,
+  related: RelatedCache,
   search: UserSearch,
 ): Promise<{ users: User[]; isUnseen: boolean }> {
   const { namespace, used, claims } = search;
   const read = async (types: typeof WRITTEN): Promise<User[]> => {
-    const lists = await Promise.all(types.map((type) => nearby.list(type, namespace)));
+    const lists = await Promise.all(types.map((type) => related.list(type, namespace)));
     return await usersAmong(
-      nearby,
+      related,
       lists.flatMap((items) => items ?? []),
       search,
     );
   };
   const written = await read(WRITTEN);
   // An object can wait for years, and must not cost a list of all pods in each reconcile.
-  const isAsBefore = (entry: LeavingEntry): boolean =>
+  const isAsBefore = (entry: PruneCandidate): boolean =>
     written.some(
       ({ uids, names }) => uids[0] === entry.leaving?.wait?.users?.[0] && names.has(keyString(entry)),
     );
   if (claims.length === 0 && used.every(isAsBefore)) return { users: written, isUnseen: false };
   const users = [...written, ...(await read(MADE))];
   const usual = await Promise.all(
-    [POD, DEPLOYMENT, STATEFUL_SET].map((type) => nearby.list(type, namespace)),
+    [POD, DEPLOYMENT, STATEFUL_SET].map((type) => related.list(type, namespace)),
   );
   return { users, isUnseen: usual.every((items) => items === undefined) };
 }
 
 /** Those that nothing owns, and that are not being deleted. */
-export async function workloadsIn(nearby: Nearby, namespace: string): Promise<KubeObject[]> {
-  const lists = await Promise.all([...WRITTEN, ...MADE].map((type) => nearby.list(type, namespace)));
+export async function workloadsIn(related: RelatedCache, namespace: string): Promise<KubeObject[]> {
+  const lists = await Promise.all([...WRITTEN, ...MADE].map((type) => related.list(type, namespace)));
   return lists
     .flatMap((items) => items ?? [])
     .filter((one) => !isOver(one) && !one.metadata.ownerReferences && !one.metadata.deletionTimestamp);
 }
 
 async function usersAmong(
-  nearby: Nearby,
+  related: RelatedCache,
   objects: readonly KubeObject[],
   { release, used, claims }: UserSearch,
 ): Promise<User[]> {
@@ -91,9 +91,9 @@ async function usersAmong(
   const isOwnHook = (object: KubeObject): boolean =>
     release?.metadata.deletionTimestamp !== undefined && wasHook(object) && isOwnedBy(object, release);
   const describe = async (object: KubeObject): Promise<User[]> => {
-    const owners = await nearby.ownersOf(object);
+    const owners = await related.ownersOf(object);
     const user = [object, ...owners.live].some(isOwnHook) ? undefined : asUser(object, owners, allClaims);
-    return user === undefined ? [] : [{ ...user, isHidden: nearby.isHidden(object) }];
+    return user === undefined ? [] : [{ ...user, isHidden: related.isHidden(object) }];
   };
   const found = objects.filter((object) => !isOver(object) && isOfInterest(object));
   return (await pMap(found, describe, { concurrency: CONCURRENCY })).flat();

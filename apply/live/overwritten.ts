@@ -3,7 +3,7 @@ import pMap from 'p-map';
 import type { KubeObject } from '../../api/object.ts';
 import type { ChartRender, Release } from '../../api/release.ts';
 import { keptKeysOf, nameOfKey } from '../../engine/chart/generated.ts';
-import { withoutPaths } from '../../engine/drift/spared.ts';
+import { withoutPaths } from '../../engine/drift/ignoredFields.ts';
 import { planFor } from '../../engine/plan/chartPlan.ts';
 import { lostKeys } from '../../engine/plan/lostKeys.ts';
 import { objectsOfPlan, type PlannedObject, planOf } from '../../engine/plan/plan.ts';

@@ -1,8 +1,8 @@
 // Makes the patches that repair.ts sends, from the live object, the manifest and the error of the API server.
 import { FIELD_MANAGER } from '../../api/group.ts';
 import { keyOf, type KubeObject } from '../../api/object.ts';
-import { withIgnoredSpared } from '../../engine/drift/spared.ts';
-import { surroundingsOf, withoutObstacles } from '../../engine/drift/inTheWay.ts';
+import { withIgnoredFieldsKept } from '../../engine/drift/ignoredFields.ts';
+import { enclosingPathsOf, withoutBlockers } from '../../engine/drift/inTheWay.ts';
 import { type ManagedFields, managedFieldsOf } from '../../engine/drift/mark.ts';
 import { takenOverAhead, withEditsTaken } from '../../engine/drift/takeOver.ts';
 import { escapedKey } from '../../engine/objects/pointer.ts';
@@ -53,13 +53,13 @@ export function listRepairs(
   return [
     takeOver(
       takenOverAhead(
-        withIgnoredSpared(live, ignored),
+        withIgnoredFieldsKept(live, ignored),
         { manager: FIELD_MANAGER, apiVersion: object.apiVersion },
         isFilled,
       ),
     ),
     { changes: patchLive(live, object, error, served), isTakeOver: false },
-    takeOver(withEditsTaken(live, FIELD_MANAGER, surroundingsOf(object, error.details?.causes ?? []))),
+    takeOver(withEditsTaken(live, FIELD_MANAGER, enclosingPathsOf(object, error.details?.causes ?? []))),
   ].filter(({ changes }) => changes.length > 0);
 }
 
@@ -82,7 +82,7 @@ function patchLive(
   }
   // An update, unlike an apply, accepts a stored value whose type the CRD has changed.
   if (isTypedLiveError(error)) return patchTypes(live, manifest);
-  const cleared = withoutObstacles(live, manifest, error.details?.causes ?? []) ?? {};
+  const cleared = withoutBlockers(live, manifest, error.details?.causes ?? []) ?? {};
   return Object.entries(cleared)
     .filter(([field, value]) => !sameJson(value, live[field]))
     .map(([field, value]: [string, unknown]) => ({ op: 'replace', path: `/${field}`, value }));

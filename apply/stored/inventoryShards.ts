@@ -1,5 +1,5 @@
 import type { InventoryEntry, ReleaseInventorySpec, StoredEntry } from '../../api/inventory.ts';
-import { openedEntries } from '../../engine/migrate/door.ts';
+import { migratedEntries } from '../../engine/migrate/migrate.ts';
 
 type Common = NonNullable<ReleaseInventorySpec['common']>;
 
@@ -23,7 +23,7 @@ export function entriesOf(
       ...entry,
       ...(health && { health: { renderRef: assessedFor, ...health } }),
     }));
-  return openedEntries(entries, shards);
+  return migratedEntries(entries, shards);
 }
 
 /** How entries are stored. Those of shard 0 stay whole, and so all of an inventory with one shard. */

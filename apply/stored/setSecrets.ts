@@ -7,7 +7,7 @@ import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import type { Revision } from '../../engine/revisions/revision.ts';
 import type { SetRecord } from '../../engine/sets/record.ts';
 import { memoryToParse } from '../../kube/transport/jsonSize.ts';
-import { openedGenerated, openedRecord } from '../../engine/migrate/door.ts';
+import { migratedGenerated, migratedRecord } from '../../engine/migrate/migrate.ts';
 
 const MAX_RECORD_BYTES = 8 * 1024 * 1024;
 const MAX_REVISION_MEMORY = 256 * 1024 * 1024;
@@ -23,7 +23,7 @@ export async function recordIn(secret: KubeObject): Promise<{ record: SetRecord;
   const digest = atob(data.digest ?? '');
   const packed = Buffer.from(data.record ?? '', 'base64');
   const { text } = await unpackRender({ renderRef: digest, packed }, MAX_RECORD_BYTES);
-  return { record: openedRecord(JSON.parse(text) as SetRecord, `Secret ${secret.metadata.name}`), digest };
+  return { record: migratedRecord(JSON.parse(text) as SetRecord, `Secret ${secret.metadata.name}`), digest };
 }
 
 /** @throws RenderUnreadable */
@@ -32,7 +32,7 @@ export function revisionIn(version: string, text: string): Revision {
   return {
     version,
     releases: new Map(
-      (JSON.parse(text) as Release[]).map((one) => [one.metadata.name, openedGenerated(one)]),
+      (JSON.parse(text) as Release[]).map((one) => [one.metadata.name, migratedGenerated(one)]),
     ),
   };
 }

@@ -13,7 +13,7 @@ import {
 } from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from './problem.ts';
 import { CONTROLLER_USER, SILENT_WEBHOOK } from '../../engine/admission/registration.ts';
-import { StoredByNewer } from '../../engine/migrate/door.ts';
+import { StoredByNewer } from '../../engine/migrate/migrate.ts';
 
 /** If this variable is set, the stack of an error is printed, too. */
 export const DEBUG = 'CONVOY_DEBUG';
@@ -130,7 +130,7 @@ function renderProblem(error: RenderError): CliProblem {
 }
 
 /** For `catch` in commands whose exit code 1 means "there are differences": errors get exit code 2, so that scripts can distinguish them. */
-export function asTrouble(error: unknown): never {
+export function withErrorExitCode(error: unknown): never {
   const problem = explain(error);
   const { message, why, hints, cause, exitCode } = problem;
   throw exitCode === 1 ? new CliProblem(message, { why, hints, exitCode: 2, cause }) : problem;

@@ -172,7 +172,7 @@ export interface WaveLine {
   gate?: { limit?: string; since?: string; until?: string };
 }
 
-export interface TroubledObject extends ObjectKey {
+export interface UnhealthyObject extends ObjectKey {
   /** Absent for a hook. */
   wave?: number;
   message: string;
@@ -274,7 +274,7 @@ export interface ReleasePage extends Detail {
   /** The person may not read the stored versions. */
   lacksSecrets?: boolean;
   waves: WaveLine[];
-  objects: TroubledObject[];
+  objects: UnhealthyObject[];
   history: HistoryLine[];
   /** The version that was tried last, and the good one before it. */
   compared?: { from: string; to: string; title: string };
@@ -364,7 +364,7 @@ export interface FleetPage extends Detail {
 }
 
 /** The page cannot be shown, or the data is old. */
-export interface Trouble {
+export interface PageError {
   type: 'trouble';
   /** Undefined when everything works again. */
   message: string | undefined;
@@ -405,7 +405,7 @@ export type Message =
   | ReleasePage
   | FleetPage
   | SetPage
-  | Trouble
+  | PageError
   | Controller
   | Hidden
   | Beat

@@ -17,7 +17,7 @@ import type {
   HistoryLine,
   Membership,
   ReleasePage,
-  TroubledObject,
+  UnhealthyObject,
   WaveLine,
   WaveObject,
 } from './protocol.ts';
@@ -156,7 +156,7 @@ function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
   };
 }
 
-function objectLine(object: WhyObject, flags: readonly string[]): TroubledObject {
+function objectLine(object: WhyObject, flags: readonly string[]): UnhealthyObject {
   const { key, wave, health, pods = [], logs } = object;
   return {
     ...key,

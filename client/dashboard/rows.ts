@@ -25,10 +25,16 @@ import { isRolledBack } from '../../engine/objects/verdicts.ts';
 
 const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */
-const IN_TROUBLE: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'Unknown', 'Waiting', 'Updating']);
+const UNHEALTHY_STATES: ReadonlySet<StateName> = new Set([
+  'Failed',
+  'Degraded',
+  'Unknown',
+  'Waiting',
+  'Updating',
+]);
 
 export function needsInventory({ state }: ListedState): boolean {
-  return IN_TROUBLE.has(state);
+  return UNHEALTHY_STATES.has(state);
 }
 
 /** What is known of a Release besides its own status. */
@@ -115,7 +121,7 @@ function causeOf(
   };
   const said = (why as Partial<Record<StateName, string>>)[state];
   if (said !== undefined) return { cause: printable(said) };
-  if (!IN_TROUBLE.has(state)) {
+  if (!UNHEALTHY_STATES.has(state)) {
     const { drift } = release.status ?? {};
     return drift === undefined ? {} : { cause: printable(drift) };
   }

@@ -36,6 +36,6 @@ export function differs({ objects, hooks = [] }: DiffReport): boolean {
 }
 
 /** Whether a sync may do something other than the report says. */
-export function isInDoubt({ objects, gaps }: DiffReport): boolean {
+export function isUnverified({ objects, gaps }: DiffReport): boolean {
   return gaps.length > 0 || objects.some(({ action }) => action === 'refused' || action === 'unknown');
 }

@@ -14,7 +14,7 @@ import type { SourceFile } from '../../engine/source/files.ts';
 import type { Side } from './checkout.ts';
 import { madeBy } from './parents.ts';
 import { releasesOf } from './sets.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { PullContext } from './context.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
 
 export interface Declared {
@@ -58,7 +58,7 @@ type Outcome =
 
 type Walked = Found & { outcomes: Outcome[] };
 
-interface Walk extends Surroundings {
+interface Walk extends PullContext {
   side: Side;
   clusters: readonly Cluster[];
 }
@@ -67,7 +67,7 @@ interface Walk extends Surroundings {
 const MAX_DEPTH = 8;
 
 /** The Releases in the files of each commit, and those that its sets, charts and overlays make. */
-export async function declarationsOf(around: Surroundings): Promise<Record<Side, Declarations>> {
+export async function declarationsOf(around: PullContext): Promise<Record<Side, Declarations>> {
   const [before, after] = await Promise.all([filesOf('base', around), filesOf('head', around)]);
   const [base, head] = await Promise.all([
     walked(before, { ...around, side: 'base' }),
@@ -98,7 +98,7 @@ function withoutDropped(head: readonly Walked[], base: readonly Walked[]): Walke
   return head.filter(({ file }) => !dropped.has(file));
 }
 
-async function filesOf(side: Side, { checkout, namespace, given }: Surroundings): Promise<Files> {
+async function filesOf(side: Side, { checkout, namespace, given }: PullContext): Promise<Files> {
   const problems = new Map<string, string>();
   const found = (await checkout[side].tree.readWithPointers([...checkout.mentioning[side]]))
     .flatMap((file) => objectsIn(file, problems))

@@ -21,7 +21,7 @@ import {
 import { type Declarations, type Declared, declarationsOf } from './declared.ts';
 import { EFFECTS } from './effects.ts';
 import { Logins } from './logins.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { PullContext } from './context.ts';
 import { gitFilesOf } from './gitFiles.ts';
 
 /** What a pull request changes (docs/guides/git-hosts.md, "The diff of a pull request"). */
@@ -43,7 +43,7 @@ export interface CommitsDiff {
 }
 
 export type DiffRequest = Omit<CheckoutOptions, 'temporary'> &
-  Pick<Surroundings, 'namespace' | 'given' | 'clustersIn'> & {
+  Pick<PullContext, 'namespace' | 'given' | 'clustersIn'> & {
     onProgress: (done: number, all: number) => void;
   };
 
@@ -86,7 +86,7 @@ export async function diffCommits(request: DiffRequest): Promise<CommitsDiff> {
 }
 
 /** @returns undefined if the Release is and reads the same in both commits */
-async function pairOf(key: string, sides: Sides, around: Surroundings): Promise<Pair | undefined> {
+async function pairOf(key: string, sides: Sides, around: PullContext): Promise<Pair | undefined> {
   const [was, would] = [sides.base.releases.get(key), sides.head.releases.get(key)];
   const isSame = !differs(declarationChange(was?.release, would?.release));
   const { source, content } = would?.release.spec ?? {};
@@ -98,9 +98,9 @@ async function pairOf(key: string, sides: Sides, around: Surroundings): Promise<
   if (!isSame || !isDeepStrictEqual(base?.files, head?.files)) return { key, base, head };
   // If it is not known what it reads, its own folder counts.
   const folder = `/${safePath(content?.path ?? '') ?? ''}/`.replace('//', '/');
-  const isInDoubt =
+  const isUnverified =
     head?.files instanceof Error && around.checkout.changed.some((path) => `/${path}`.startsWith(folder));
-  return isInDoubt ? { key, base, head } : undefined;
+  return isUnverified ? { key, base, head } : undefined;
 }
 
 function differs({ action, settings }: DeclarationChange): boolean {

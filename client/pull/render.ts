@@ -9,7 +9,7 @@ import { isEncrypted } from '../../engine/source/encrypted.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { fetchContent } from '../render/fetchContent.ts';
 import { steadyObjects } from './random.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { PullContext } from './context.ts';
 import { encryptedAmong, hasNameless, withoutCiphertext } from './ciphertext.ts';
 import { mayBeEmpty } from '../../engine/render/empty.ts';
 import type { GitFiles } from './gitFiles.ts';
@@ -35,7 +35,7 @@ const INSTALLED: ReleaseStatus = {
 export async function renderAlone(
   given: Release,
   files: GitFiles,
-  { logins, isUpgrade = false }: Pick<Surroundings, 'logins'> & { isUpgrade?: boolean },
+  { logins, isUpgrade = false }: Pick<PullContext, 'logins'> & { isUpgrade?: boolean },
 ): Promise<Rendered> {
   const { renderContentOffline } = await import('../render/offline.ts');
   const { spec, input, own } = await fetchRest(given, files, logins);
@@ -58,7 +58,7 @@ export async function renderAlone(
 async function fetchRest(
   given: Release,
   files: GitFiles,
-  logins: Surroundings['logins'],
+  logins: PullContext['logins'],
 ): Promise<{ spec: Release['spec']; input: Omit<PipelineInput, 'variables'>; own: SourceFile[] }> {
   const { source, content: { decryption, ...content } = {} } = given.spec;
   const { valuesSource: _, ...helm } = content.helm ?? {};

@@ -7,13 +7,13 @@ import type { Fetched } from '../../engine/source/fetched.ts';
 import type { SourceTree } from '../../source/read/tree.ts';
 import { withDownloads } from '../render/fetchContent.ts';
 import type { Side } from './checkout.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { PullContext } from './context.ts';
 
 /** Expands a set with the files of a commit. @throws ExpansionError */
 export async function releasesOf(
   set: ReleaseSet,
   { side, clusters }: { side: Side; clusters: readonly Cluster[] },
-  { checkout, logins, clustersIn }: Surroundings,
+  { checkout, logins, clustersIn }: PullContext,
 ): Promise<Release[]> {
   const [{ generate, fetcherOf }, { answerTo, survey }] = await Promise.all([
     import('../../source/sets/expandSet.ts'),

@@ -9,7 +9,7 @@ import type { WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
-import { Bell } from '../../runtime/time/bell.ts';
+import { WakeSignal } from '../../runtime/time/wakeSignal.ts';
 import type { Warn } from '../base/problem.ts';
 import { ControllerWatch } from './controllerWatch.ts';
 import { byRelease, type InventoryView, orUnreadable } from './inventory.ts';
@@ -30,7 +30,7 @@ export interface Following {
   signal: AbortSignal;
   warn: Warn;
   /** For news from elsewhere. */
-  bell?: Bell;
+  bell?: WakeSignal;
 }
 
 export interface FollowScope {
@@ -103,7 +103,7 @@ type StartMirror = <T extends KubeObject>(resource: ApiResource, scope: WatchSco
 /** Keeps the mirrors that `use` starts until it ends. Only errors before the first state are reported, by `first`: a reflector recovers from later ones. */
 export async function withMirrors<Result>(
   session: Session,
-  { signal: given, warn, bell = new Bell() }: Following,
+  { signal: given, warn, bell = new WakeSignal() }: Following,
   use: (start: StartMirror, changed: NextChange, controllers: ControllerWatch) => Promise<Result>,
 ): Promise<Result> {
   const end = new AbortController();

@@ -19,7 +19,7 @@ import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import { CLIENT_VERSION } from '../base/version.ts';
 import { overridden, type Overrides } from './overrides.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
-import { opened as openedObject, refuseNewerObject } from '../../engine/migrate/door.ts';
+import { migrated, refuseNewerObject } from '../../engine/migrate/migrate.ts';
 
 /** Which cluster to connect to, and as whom; the names are those of kubectl. */
 export interface ConnectionOptions {
@@ -253,7 +253,7 @@ export function userClient(transport: Transport): KubeClient {
   return new KubeClient(transport, {
     open: (object) => {
       refuseNewerObject(object);
-      return openedObject(object);
+      return migrated(object);
     },
   });
 }

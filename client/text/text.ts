@@ -78,12 +78,12 @@ export function pad(text: string, width: number): string {
  * such as digests and paths, are split.
  */
 export function wrap(text: string, width: number, indent = ''): string[] {
-  const room = Math.max(20, width - indent.length);
+  const freeWidth = Math.max(20, width - indent.length);
   const lines: string[] = [];
   let line: string | undefined;
   // Multiple spaces inside a line are kept; only those at its end are removed.
-  for (const word of text.split(' ').flatMap((one) => pieces(one, room))) {
-    if (line !== undefined && textWidth(line) + 1 + textWidth(word) > room) {
+  for (const word of text.split(' ').flatMap((one) => pieces(one, freeWidth))) {
+    if (line !== undefined && textWidth(line) + 1 + textWidth(word) > freeWidth) {
       lines.push(line.trimEnd());
       line = word;
     } else {
@@ -94,11 +94,11 @@ export function wrap(text: string, width: number, indent = ''): string[] {
   return lines.map((one) => (one === '' ? '' : indent + one));
 }
 
-function pieces(word: string, room: number): string[] {
+function pieces(word: string, freeWidth: number): string[] {
   const found: string[] = [];
   let rest = word;
-  while (textWidth(rest) > room) {
-    const head = cut(rest, room).slice(0, -1);
+  while (textWidth(rest) > freeWidth) {
+    const head = cut(rest, freeWidth).slice(0, -1);
     if (head === '') break;
     found.push(head);
     rest = rest.slice(head.length);

@@ -12,7 +12,7 @@ import {
 } from './unexpected.ts';
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
-import { isEarlier, refuseNewerObject, StoredByNewer } from '../../engine/migrate/door.ts';
+import { isEarlier, refuseNewerObject, StoredByNewer } from '../../engine/migrate/migrate.ts';
 import { writeBack } from './writeBack.ts';
 
 /** When an object is reconciled again without a change; never, if this is empty. Times are in milliseconds. */
@@ -28,7 +28,7 @@ export interface Requeue {
 }
 
 /** What one reconcile gets from the loop. */
-export interface Turn {
+export interface ReconcileContext {
   key: string;
   signal: AbortSignal;
   /** The values of Secrets that the reconcile has seen, which the report of an error hides. */
@@ -49,7 +49,7 @@ export interface Reconciler<T> {
   forget?: (key: string) => void | Promise<void>;
   /** Whether the object comes from a backup; by default, if Velero has labelled it. */
   isRestored?: (object: T) => boolean;
-  reconcile: (object: T, turn: Turn) => Promise<Requeue>;
+  reconcile: (object: T, context: ReconcileContext) => Promise<Requeue>;
   /** Handles what `reconcile` has thrown. The object is retried with back-off. */
   failed: (object: T, error: unknown, report: ReportError<T>) => void | Promise<void>;
   /** Maximum time until that retry, in milliseconds. */

@@ -20,30 +20,33 @@ interface WithReceivers extends KubeObject {
 const REPEATS = 20;
 const BACKOFF = { baseMs: 15_000, maxMs: 30 * 60_000 };
 
-export interface NotifierOptions<T, News> {
+export interface NotifierOptions<T, Notification> {
   sender: Sender;
-  messageOf: (object: T, news: News) => Message;
+  messageOf: (object: T, notification: Notification) => Message;
   /** Reads the Secret with the URL, with the rights of the object. */
   clientOf: (object: T) => KubeClient;
   onError: (object: T, message: string) => void;
 }
 
 /** Tells the receivers of a Release, a Fleet or a set what they have asked for. All methods return at once. */
-export class Notifier<T extends WithReceivers, News> {
-  readonly #options: NotifierOptions<T, News>;
+export class Notifier<T extends WithReceivers, Notification> {
+  readonly #options: NotifierOptions<T, Notification>;
   /** What a Git host was told of a commit, or the last failure to tell it. */
   readonly #told = new LRUCache<string, string | symbol>({ maxSize: 100_000, sizeCalculation: () => 1 });
 
   /** An object from before this time may have had another controller. */
   readonly #since = Date.now();
 
-  constructor(options: NotifierOptions<T, News>) {
+  constructor(options: NotifierOptions<T, Notification>) {
     this.#options = options;
   }
 
-  send(object: T, news: readonly News[]): void {
+  send(object: T, notifications: readonly Notification[]): void {
     const { sender, messageOf, onError } = this.#options;
-    for (const message of news.map((one) => ({ ...messageOf(object, one), url: sender.linkTo(object) })))
+    for (const message of notifications.map((one) => ({
+      ...messageOf(object, one),
+      url: sender.linkTo(object),
+    })))
       for (const receiver of object.spec.notifications ?? []) {
         const post = isWanted(receiver, message) ? rulesOf(receiver.format).event?.(message) : undefined;
         if (post !== undefined)

@@ -13,7 +13,7 @@ import { adviceOnRights } from '../../kube/refusal.ts';
 import { SECRETS, SERVICE_ACCOUNTS } from '../../kube/resource.ts';
 import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
-import { Halt } from '../base/halt.ts';
+import { ReconcileError } from '../base/reconcileError.ts';
 import { ReconcileLoop, type Reconciler, type ReportError, type Requeue } from '../base/loop.ts';
 import { writeStatus } from '../base/own.ts';
 import { actingFor } from '../run/actingFor.ts';
@@ -204,7 +204,7 @@ export class Clusters {
 
   /**
    * The services for a reconcile of this Release: on its cluster, with the identity that it acts as.
-   * @throws Halt `ClusterUnavailable` if the cluster is not connected; the Release is woken when it is
+   * @throws ReconcileError `ClusterUnavailable` if the cluster is not connected; the Release is woken when it is
    * @throws ClusterGone if the Cluster does not exist
    */
   of(release: Release): Services {
@@ -235,7 +235,9 @@ export class Clusters {
 
   /** See TargetCluster.isNeighbor. An owner that is gone counts if its namespace has, or was given, a way to that cluster. */
   #isNeighbor(release: Release, { namespace, name }: Owner): boolean {
-    const near = this.#home.heirs.releases.list().filter(({ metadata }) => metadata.namespace === namespace);
+    const near = this.#home.nextOwners.releases
+      .list()
+      .filter(({ metadata }) => metadata.namespace === namespace);
     const owners = near.filter(({ metadata }) => labelValue(metadata.name) === name);
     if (owners.length > 0) return owners.every((one) => this.sharesTarget(release, one));
     // A tenant can list any namespace in a Cluster of its own.
@@ -266,7 +268,7 @@ export class Clusters {
   }
 
   /** Teams do not learn which Clusters exist. But one that does keeps their objects, so their deletion has to wait. */
-  #notUsable(release: Release): Halt {
+  #notUsable(release: Release): ReconcileError {
     const [name = '', namespace = ''] = [clusterName(release), release.metadata.namespace];
     const message = usesSharedCluster(release)
       ? `Cluster ${name} does not exist, or its spec.namespaces does not list ${namespace}`
@@ -421,7 +423,7 @@ export class Clusters {
   }
 }
 
-class ClusterUnavailable extends Halt {
+class ClusterUnavailable extends ReconcileError {
   constructor(message: string) {
     super(message, { reason: 'ClusterUnavailable', stage: 'Cluster', resume: 'event' });
   }

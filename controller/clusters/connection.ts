@@ -35,7 +35,7 @@ import { HookJobs } from '../observer/hookJobs.ts';
 import type { Observer } from '../observer/observer.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
-import { ObjectRoom } from './objectRoom.ts';
+import { ObjectBudget } from './objectBudget.ts';
 
 export const USER_AGENT = `convoy/${packageJson.version} (controller)`;
 
@@ -56,16 +56,20 @@ export interface ConnectorOptions {
 export class Connector {
   readonly #home: Services;
   readonly #options: ConnectorOptions;
-  readonly #onDoubt: (link: ClusterConnection) => void;
-  readonly #room = new ObjectRoom();
+  readonly #onSuspectedOutage: (link: ClusterConnection) => void;
+  readonly #budget = new ObjectBudget();
   /** By `#sharerOf`. */
   readonly #shares = new Map<string, AnswerShare>();
 
-  /** @param onDoubt called at a sign that a cluster is down, or no longer accepts its credentials */
-  constructor(home: Services, options: ConnectorOptions, onDoubt: (link: ClusterConnection) => void) {
+  /** @param onSuspectedOutage called at a sign that a cluster is down, or no longer accepts its credentials */
+  constructor(
+    home: Services,
+    options: ConnectorOptions,
+    onSuspectedOutage: (link: ClusterConnection) => void,
+  ) {
     this.#home = home;
     this.#options = options;
-    this.#onDoubt = onDoubt;
+    this.#onSuspectedOutage = onSuspectedOutage;
   }
 
   /**
@@ -116,11 +120,11 @@ export class Connector {
         hooks: {
           answered: (verb, status, ms) => {
             this.#home.metrics.api.answered?.(verb, status, ms);
-            if (status === 401) this.#onDoubt(link);
+            if (status === 401) this.#onSuspectedOutage(link);
           },
         },
       });
-      const transport = this.#options.fence.around(this.#room.around(connected, sharer));
+      const transport = this.#options.fence.around(this.#budget.around(connected, sharer));
       const client = new KubeClient(transport);
       const target = {
         name: storeKey('secret' in kubeconfig ? kubeconfig.secret : cluster),
@@ -132,7 +136,7 @@ export class Connector {
       };
       const onFault = (fault: ReflectorFault): void => {
         this.#home.watchFault(fault);
-        if (fault.error instanceof ConnectionError) this.#onDoubt(link);
+        if (fault.error instanceof ConnectionError) this.#onSuspectedOutage(link);
       };
       const hookJobs = new HookJobs(client, { wake: this.#options.wake, fault: onFault });
       const accounts = new ServiceAccounts(client, { wake: this.#options.wake, fault: onFault });

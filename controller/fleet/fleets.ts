@@ -8,7 +8,7 @@ import { currentRollout, type Observation } from '../../engine/fleet/state/situa
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
 import { fleetMessage } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
+import { ReconcileLoop, type Reconciler, type Requeue, type ReconcileContext } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { Announcer } from './announcer.ts';
@@ -210,7 +210,7 @@ export class Fleets {
   };
 
   /** One tick: see, decide, write. It is postponed while a step would work from something outdated. */
-  async #reconcile(fleet: Fleet, { key, signal }: Turn): Promise<Requeue> {
+  async #reconcile(fleet: Fleet, { key, signal }: ReconcileContext): Promise<Requeue> {
     const known = this.#knownOf(key, fleet);
     const before = { lastMs: known.lastMs, fresh: known.freshness.subjects };
     const seen = await this.#observe(fleet, known, signal);

@@ -3,7 +3,7 @@ import type { FleetView } from '../base/fleetMetrics.ts';
 import type { Memory } from '../../engine/fleet/evidence/memory.ts';
 import type { Obstacle, Write } from '../../engine/fleet/state/situation.ts';
 import type { Decision } from '../../engine/fleet/tick.ts';
-import { Bell } from '../base/bell.ts';
+import { ConditionVariable } from '../base/conditionVariable.ts';
 import { Freshness } from './freshness.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { Refusal } from './writer.ts';
@@ -23,7 +23,7 @@ export interface KnownFleet {
   freshness: Freshness;
   /** Queues a tick. */
   wake: () => void;
-  ticked: Bell;
+  ticked: ConditionVariable;
   hasTicked?: true;
   /** Where its members were found last. */
   source?: MemberSource;
@@ -89,7 +89,7 @@ export function nothingKnown(
     summarizedMs: -Infinity,
     refused: new Map(),
     freshness: new Freshness(wake),
-    ticked: new Bell(),
+    ticked: new ConditionVariable(),
     view: { members: [], verdicts: undefined, tickedAt: now },
   };
 }

@@ -8,7 +8,7 @@ import { planOf } from '../../engine/plan/plan.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { HookRunner } from './hookRunner.ts';
-import type { Obstacle } from '../deletion/objects/deleteRequests.ts';
+import type { Blocker } from '../deletion/objects/deleteRequests.ts';
 import { deleteFailureText, withoutDeleteHooks } from '../../engine/hooks/texts.ts';
 
 /** Whether the hooks in the status are those of the deletion. */
@@ -23,8 +23,8 @@ export function hasDeleteHooks({ status }: Release): boolean {
  */
 export async function withDeleteHooks(
   run: ReleaseRun,
-  deleteObjects: () => Promise<Obstacle | undefined>,
-): Promise<Obstacle | undefined> {
+  deleteObjects: () => Promise<Blocker | undefined>,
+): Promise<Blocker | undefined> {
   const { services, release, redaction } = run;
   const { status = {} } = release;
   // Without an inventory, nothing was applied that a hook could clean up.
@@ -77,12 +77,12 @@ async function runPhase(
   runner: HookRunner,
   release: Release,
   phase: 'preDelete' | 'postDelete',
-): Promise<Obstacle | undefined> {
+): Promise<Blocker | undefined> {
   const due = await runner.advance(phase);
   await runner.store();
   if (due.next === 'passed') return undefined;
   if (due.next !== 'failed') {
-    const { message, dueAt } = runner.haltFor(due.status);
+    const { message, dueAt } = runner.errorFor(due.status);
     return { message, resume: 'event', dueAt };
   }
   return { message: deleteFailureText(release, due.status), resume: 'event' };

@@ -1,7 +1,7 @@
 import type { ReleaseStatus } from '../../api/release.ts';
 import { isRollbackPhase } from '../../engine/hooks/hook.ts';
 import { pending, type HookRecord, UNTIL_HEALTHY } from '../../engine/hooks/sync.ts';
-import { Halt } from '../base/halt.ts';
+import { ReconcileError } from '../base/reconcileError.ts';
 import { type HookRunner } from './hookRunner.ts';
 import { failureText, textOf } from '../../engine/hooks/texts.ts';
 
@@ -31,7 +31,7 @@ export function withRollbackHooks(
   };
 }
 
-/** @returns false if the hooks wait for health @throws Halt `WaitingForHook`, `HookFailed` */
+/** @returns false if the hooks wait for health @throws ReconcileError `WaitingForHook`, `HookFailed` */
 export async function runRollbackPhase(
   runner: HookRunner,
   phase: 'preRollback' | 'postRollback',
@@ -45,11 +45,15 @@ export async function runRollbackPhase(
   }
   const mayStart = isHealthy || own.some(({ state }) => state !== 'Pending');
   const due = await runner.advance(phase, () => (mayStart ? 'now' : { held: UNTIL_HEALTHY }));
-  if (due.next === 'wait') throw runner.haltFor(due.status);
+  if (due.next === 'wait') throw runner.errorFor(due.status);
   if (due.next !== 'failed') return due.next === 'passed';
   runner.skip(['preRollback', 'postRollback'], `${textOf(due.status)} failed`);
   const remedy =
     'to run it again, pin that render, or request a sync if it is pinned; to go on without it, set spec.content.helm.rollbackHooks: false';
   const stage = phase === 'preRollback' ? 'PreSync' : 'PostSync';
-  throw new Halt(`${failureText(due.status)} – ${remedy}`, { reason: 'HookFailed', stage, resume: 'change' });
+  throw new ReconcileError(`${failureText(due.status)} – ${remedy}`, {
+    reason: 'HookFailed',
+    stage,
+    resume: 'change',
+  });
 }

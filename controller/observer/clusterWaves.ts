@@ -22,7 +22,7 @@ interface Rank {
 }
 
 /** What has changed for a waiting Release: `gate` if it starts or stops waiting, `names` if only the list of names has. */
-export type OrderNews = 'gate' | 'names';
+export type OrderChange = 'gate' | 'names';
 
 /**
  * The Releases of one cluster by wave, and what each waits for. Releases of one rank are judged together, so that the cost of a
@@ -57,7 +57,7 @@ export class ClusterOrder {
   }
 
   /** The Releases that are affected by the changes since the last call. */
-  changes(): { news: OrderNews; releases: ReadonlySet<string> }[] {
+  changes(): { update: OrderChange; releases: ReadonlySet<string> }[] {
     const above = [...this.#ranks.values()].filter(({ place }) => place.wave > this.#changedWave);
     this.#changedWave = Infinity;
     return above.flatMap((rank) => {
@@ -65,7 +65,7 @@ export class ClusterOrder {
       rank.message = this.#messageFor(rank.place);
       if (rank.message === before) return [];
       const isGate = rank.message === '' || before === '';
-      return [{ news: isGate ? 'gate' : 'names', releases: rank.releases }];
+      return [{ update: isGate ? 'gate' : 'names', releases: rank.releases }];
     });
   }
 
@@ -189,8 +189,8 @@ export class ClusterWaves {
       for (const release of waiting) this.#wake(release, NAMES_DELAY_MS.each * waiting.size);
     }
     for (const cluster of changed)
-      for (const { news, releases } of this.#orders.get(cluster)?.changes() ?? [])
-        for (const release of releases) this.#wake(release, delayOf(news, releases.size));
+      for (const { update, releases } of this.#orders.get(cluster)?.changes() ?? [])
+        for (const release of releases) this.#wake(release, delayOf(update, releases.size));
   }
 }
 
@@ -206,6 +206,6 @@ function worseWaveStatus(seen: Release, written: Release): ClusterWaveStatus | u
   return isWorse ? { ...after, isApplied, isHealthy } : before;
 }
 
-function delayOf(news: 'gate' | 'names', waiting: number): number {
-  return news === 'gate' ? 0 : Math.max(NAMES_DELAY_MS.least, NAMES_DELAY_MS.each * waiting);
+function delayOf(update: 'gate' | 'names', waiting: number): number {
+  return update === 'gate' ? 0 : Math.max(NAMES_DELAY_MS.least, NAMES_DELAY_MS.each * waiting);
 }

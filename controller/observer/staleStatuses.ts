@@ -1,43 +1,48 @@
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { Bell } from '../base/bell.ts';
+import { ConditionVariable } from '../base/conditionVariable.ts';
 import { UnreadChanges } from './unreadChanges.ts';
 
 const TURN_MS = 120_000;
 
 /** An earlier process has written the status, or it says healthy and an object is not. */
-export type Doubt = 'inherited' | 'contradicted';
+export type StaleReason = 'inherited' | 'contradicted';
 
 /** The Releases of this shard whose status may say healthy only because they have not had their turn. No gate may open on it. */
 export class StaleStatuses {
   /** The changes of their objects. */
   readonly health = new UnreadChanges();
-  readonly #turned = new Bell();
+  readonly #turned = new ConditionVariable();
   /** With the number of the change that a reconcile has to read. */
-  readonly #doubts = new Map<string, { doubt: Doubt; change: number }>();
+  readonly #staleReasons = new Map<string, { markStale: StaleReason; change: number }>();
 
-  get hasDoubts(): boolean {
-    return this.#doubts.size > 0;
+  get hasStaleStatuses(): boolean {
+    return this.#staleReasons.size > 0;
   }
 
-  doubtOf(key: string): Doubt | undefined {
-    return this.#doubts.get(key)?.doubt;
+  staleReasonOf(key: string): StaleReason | undefined {
+    return this.#staleReasons.get(key)?.markStale;
   }
 
-  doubt(key: string, doubt: Doubt): void {
+  markStale(key: string, markStale: StaleReason): void {
     this.health.changed(key);
-    this.#doubts.set(key, { doubt: this.doubtOf(key) ?? doubt, change: this.health.latest });
+    this.#staleReasons.set(key, {
+      markStale: this.staleReasonOf(key) ?? markStale,
+      change: this.health.latest,
+    });
   }
 
   /** @returns whether that has ended a doubt */
   reconciled(written: Release): boolean {
     const key = storeKey(written);
     if (this.health.read(written)) this.#turned.ring();
-    return !this.health.isDue(key, this.#doubts.get(key)?.change ?? 0) && this.#doubts.delete(key);
+    return (
+      !this.health.isDue(key, this.#staleReasons.get(key)?.change ?? 0) && this.#staleReasons.delete(key)
+    );
   }
 
   forget(key: string): void {
-    this.#doubts.delete(key);
+    this.#staleReasons.delete(key);
     this.health.forget(key);
     this.#turned.ring();
   }

@@ -142,7 +142,7 @@ export class TypeWatch {
   }
 
   /** Defined if changes of the objects of a Release may not have arrived yet. Call `end` when they have been read again. */
-  doubtOf(release: string): { end: () => void } | undefined {
+  staleReasonOf(release: string): { end: () => void } | undefined {
     const lost = this.#lost;
     if (lost?.releases.has(release) !== true || this.#hooks.now().getTime() >= lost.at + BEHIND_MS)
       return undefined;

@@ -79,12 +79,12 @@ export class Watches {
   }
 
   /** The watches that may not have reported all changes to the Release yet. */
-  doubtsOf(release: string): Map<TypeWatch, { end: () => void }> {
-    const doubts = this.#ofTypes.values().flatMap((watch) => {
-      const doubt = watch.doubtOf(release);
-      return doubt === undefined ? [] : [[watch, doubt] as const];
+  staleReasonsOf(release: string): Map<TypeWatch, { end: () => void }> {
+    const staleReasons = this.#ofTypes.values().flatMap((watch) => {
+      const markStale = watch.staleReasonOf(release);
+      return markStale === undefined ? [] : [[watch, markStale] as const];
     });
-    return new Map(doubts);
+    return new Map(staleReasons);
   }
 
   /** Checks the watches of a Release for missed events, in the background. */

@@ -4,7 +4,7 @@ import { defined } from '../../engine/objects/value.ts';
 import { checkpointOf, knowsNoVersion } from '../../engine/status/checkpoint.ts';
 import { isConflict, KubeError } from '../../kube/transport/errors.ts';
 import type { ReleaseRun } from '../run/run.ts';
-import type { Found } from './outcome/found.ts';
+import type { StatusPatch } from './outcome/statusPatch.ts';
 import { recordsOf } from './rendering/render.ts';
 import { targetOf } from './start/target.ts';
 
@@ -19,7 +19,7 @@ const RETRY_MS = 10_000;
 export async function storeCheckpoint(
   run: ReleaseRun,
   given: ReleaseStatus,
-  { records }: Found,
+  { records }: StatusPatch,
 ): Promise<{ status: ReleaseStatus; writeAt?: number | undefined }> {
   const { services, release } = run;
   const now = services.now().getTime();

@@ -4,9 +4,9 @@ import type { RenderLimits } from '../../engine/objects/limits.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { type ContainerMemory, MemoryGuard } from '../../runtime/sandbox/memoryGuard.ts';
 import { SandboxEnded } from '../../runtime/sandbox/sandbox.ts';
-import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
+import type { WorkOf } from '../../runtime/queue/fairSemaphore.ts';
 import { Sandboxes } from '../../runtime/sandbox/sandboxes.ts';
-import { renderFailed } from '../base/halt.ts';
+import { renderFailed } from '../base/reconcileError.ts';
 import {
   type SandboxCall,
   doWork,
@@ -81,7 +81,7 @@ export class RenderSandboxes {
     this.#largeProgram = new Sandboxes({ ...large, timeoutMs, mayRunPrograms: true });
   }
 
-  /** @throws Halt `RenderFailed`; SourceError if an archive is invalid */
+  /** @throws ReconcileError `RenderFailed`; SourceError if an archive is invalid */
   async render(work: SourceWork, of: WorkOf): Promise<PackedResult> {
     return await withDataKeys(work, (sent) => this.#render(sent, of));
   }

@@ -13,7 +13,7 @@ import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { PodFacts } from './podFacts.ts';
 import type { PodWatches, PodScope } from './podWatches.ts';
 import type { PodPoller } from './poller.ts';
-import type { WriteTurns } from './writeTurns.ts';
+import type { WriteRateLimiter } from './writeRateLimiter.ts';
 
 /** Not that of the reconcile, which would remove the report because it does not send it. */
 const REPORT_MANAGER = 'convoy-reports';
@@ -33,7 +33,7 @@ export interface ReleaseReportOptions extends PodScope {
   /** Writes the status, as the controller. */
   home: KubeClient;
   poller: PodPoller;
-  turns: WriteTurns;
+  rateLimiter: WriteRateLimiter;
   now: () => Date;
   onFault: (fault: ReflectorFault) => void;
   /** Called for each new combined report, also if it is not stored. */
@@ -91,7 +91,7 @@ export class ReleaseReport {
     this.#unfollow?.();
     clearTimeout(this.#round);
     clearTimeout(this.#change);
-    this.#options.turns.leave(this);
+    this.#options.rateLimiter.leave(this);
   }
 
   /** Asks a pod at once that has become Ready. */
@@ -152,13 +152,13 @@ export class ReleaseReport {
     this.#options.onReport();
     const urgency = urgencyOf(this.#latest, this.#stored);
     if (urgency === 'now') void this.#store();
-    else if (urgency === 'soon') this.#options.turns.enter(this, () => void this.#store());
+    else if (urgency === 'soon') this.#options.rateLimiter.enter(this, () => void this.#store());
   }
 
   async #store(): Promise<void> {
     if (this.#isStoring) return;
     this.#isStoring = true;
-    this.#options.turns.leave(this);
+    this.#options.rateLimiter.leave(this);
     try {
       do {
         const report = this.#latest;

@@ -12,7 +12,7 @@ import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import { PodWatches } from './podWatches.ts';
 import { PodPoller } from './poller.ts';
 import { ReleaseReport, writeReport } from './releaseReport.ts';
-import { WriteTurns } from './writeTurns.ts';
+import { WriteRateLimiter } from './writeRateLimiter.ts';
 
 interface Followed {
   /** What decides which pods are asked, and how. */
@@ -48,7 +48,7 @@ export class Reports {
   readonly #options: ReportsOptions;
   #poller: PodPoller | undefined;
   readonly #watches = new PodWatches();
-  readonly #turns = new WriteTurns();
+  readonly #rateLimiter = new WriteRateLimiter();
   readonly #followed = new Map<string, Followed>();
 
   constructor(options: ReportsOptions) {
@@ -85,7 +85,7 @@ export class Reports {
       networks: target.isHome ? networks.home : networks.others,
       home,
       poller: (this.#poller ??= new PodPoller()),
-      turns: this.#turns,
+      rateLimiter: this.#rateLimiter,
       now,
       onReport: () => this.#options.onReport(key),
       onFault: (fault) => {
@@ -110,7 +110,7 @@ export class Reports {
 
   async stop(): Promise<void> {
     for (const key of [...this.#followed.keys()]) this.forget(key);
-    this.#turns.stop();
+    this.#rateLimiter.stop();
     await this.#poller?.close();
   }
 }

@@ -1,7 +1,7 @@
 import { type Release, type ReleaseStatus } from '../../api/release.ts';
 import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import type { LocalRun } from '../../apply/localRun.ts';
-import type { ReleaseNews } from '../../engine/notifications/news.ts';
+import type { ReleaseNotification } from '../../engine/notifications/ofRelease.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
@@ -17,7 +17,7 @@ import type { Observer } from '../observer/observer.ts';
 import type { Reader } from '../observer/readRights.ts';
 import type { WantedObjectsCache } from '../render/wantedObjectsCache.ts';
 import type { Renderer } from '../render/renderer.ts';
-import type { RenderTurns } from '../render/turns.ts';
+import type { RenderSemaphore } from '../render/semaphore.ts';
 import type { Reports } from '../reports/reports.ts';
 import type { RemoteSources } from '../source/remoteSources.ts';
 import type { SourceWatches } from '../source/watches.ts';
@@ -26,10 +26,10 @@ import type { ChartOutputs } from '../store/outputs.ts';
 import type { Renders } from '../store/renders.ts';
 import type { SetRevisions } from '../store/revisions.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
-import type { Questions } from '../observer/questions.ts';
+import type { OwnershipQueries } from '../observer/ownershipQueries.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import type { StaleStatuses } from '../observer/staleStatuses.ts';
-import type { Heirs } from '../deletion/heirs/heirs.ts';
+import type { NextOwners } from '../deletion/owners/nextOwners.ts';
 import type { Notifier } from '../base/notifier.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
 import { type Uses } from '../base/uses.ts';
@@ -60,12 +60,12 @@ export interface Services {
   /** The Releases that wait for others. */
   dependents: Uses;
   stale: StaleStatuses;
-  heirs: Heirs;
-  questions: Questions;
+  nextOwners: NextOwners;
+  ownershipQueries: OwnershipQueries;
   others: Others;
   renderer: Renderer;
   wantedObjects: WantedObjectsCache;
-  renderTurns: RenderTurns;
+  renderSemaphore: RenderSemaphore;
   renders: Renders;
   revisions: SetRevisions;
   outputs: ChartOutputs;
@@ -78,7 +78,7 @@ export interface Services {
   /** The Jobs of running hooks on `target`. */
   hookJobs: HookJobs;
   events: EventRecorder;
-  notifier: Notifier<Release, ReleaseNews>;
+  notifier: Notifier<Release, ReleaseNotification>;
   metrics: Metrics;
   /** Called for each list or watch that failed. It is restarted automatically. */
   watchFault: (fault: ReflectorFault) => void;
@@ -99,7 +99,7 @@ export const HOME = '';
 export interface Others {
   /** Call it before a decision that depends on other Releases: a command does not watch them until then. */
   listed(signal: AbortSignal): Promise<void>;
-  /** @throws Halt if its cluster is not connected */
+  /** @throws ReconcileError if its cluster is not connected */
   servicesOf(release: Release): Services;
   /** Reads from the home cluster as its ServiceAccount. */
   readerOf(creator: Release | ReleaseSet): KubeClient;

@@ -10,7 +10,7 @@ import type { SetRecord } from '../../engine/sets/record.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
-import { Halt } from '../base/halt.ts';
+import { ReconcileError } from '../base/reconcileError.ts';
 import { FORMAT } from '../../api/format.ts';
 
 const TYPE = 'convoy.kumodo.io/set-record';
@@ -35,7 +35,7 @@ export class StoredRecord {
     this.#ref = recordRef(set);
   }
 
-  /** @throws Halt if the Secret has something else */
+  /** @throws ReconcileError if the Secret has something else */
   async get(): Promise<SetRecord | undefined> {
     return (await this.#current()).record;
   }
@@ -82,8 +82,8 @@ export class StoredRecord {
     }
   }
 
-  #unusable(why: string): Halt {
-    return new Halt(`the set keeps its record in Secret ${this.#ref.name}, which ${why}`, {
+  #unusable(why: string): ReconcileError {
+    return new ReconcileError(`the set keeps its record in Secret ${this.#ref.name}, which ${why}`, {
       reason: 'SourceFailed',
       resume: 'retry',
     });

@@ -5,11 +5,11 @@ import { LRUCache } from 'lru-cache';
 import type { Remote, RemoteContent } from '../../source/remote/remote.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { hasPath } from '../../engine/source/pushes.ts';
-import { FairTurns } from '../../runtime/queue/fairTurns.ts';
+import { FairSemaphore } from '../../runtime/queue/fairSemaphore.ts';
 import { removeAbandoned, temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { timerMs, unlessAborted } from '../../runtime/time/clock.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
-import { Halt } from '../base/halt.ts';
+import { ReconcileError } from '../base/reconcileError.ts';
 import { Uses } from '../base/uses.ts';
 import { Untrusted } from '../../source/verify/trust.ts';
 
@@ -113,7 +113,7 @@ export class RemoteSources {
   readonly #requests = new Map<string, { id: string; seenMs: number }>();
   /** When something was first found to be missing. */
   readonly #lacked = new LRUCache<string, number>({ max: 1_000 });
-  readonly #turns = new FairTurns(PLACES);
+  readonly #semaphore = new FairSemaphore(PLACES);
   readonly #stopped = new AbortController();
   /** The folder of each fetch with its size. Those that were not used for the longest time are deleted first. */
   readonly #folders = new LRUCache<string, number>({
@@ -139,7 +139,7 @@ export class RemoteSources {
   /**
    * Returns the latest content of a source; asks its server if the answer is too old for the reader.
    * @throws SourceError if there is no content
-   * @throws Halt if the fetch takes long
+   * @throws ReconcileError if the fetch takes long
    */
   async read(remote: Remote, { part = '', ...given }: Reader, signal: AbortSignal): Promise<RemoteResult> {
     this.#parts.add(given.release, part);
@@ -153,7 +153,7 @@ export class RemoteSources {
       const running = known.running ?? this.#start(known, reader.namespace);
       const isLate = await this.#isLate(known, running, reader, signal);
       if (isLate && (known.latest === undefined || needsAnswer))
-        throw new Halt(`fetching ${remote.label}`, {
+        throw new ReconcileError(`fetching ${remote.label}`, {
           reason: 'Progressing',
           resume: 'event',
           summary: 'The source is being read.',
@@ -304,7 +304,7 @@ export class RemoteSources {
   #start(known: KnownSource, group: string): Promise<void> {
     const startedMs = performance.now();
     const { signal } = this.#stopped;
-    known.running = this.#turns
+    known.running = this.#semaphore
       .run({ group, signal }, async () => {
         const limit = AbortSignal.timeout(TIMEOUT_MS);
         return await this.#fetch(known, AbortSignal.any([signal, limit]));

@@ -9,7 +9,7 @@ import { unlessAborted } from '../../runtime/time/clock.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
 import { catchUpWhileOpen } from '../base/catchUp.ts';
-import { Halt } from '../base/halt.ts';
+import { ReconcileError } from '../base/reconcileError.ts';
 import { Uses } from '../base/uses.ts';
 import { isUnserved } from '../../kube/transport/errors.ts';
 import type { ReleaseCallbacks } from '../base/wakeups.ts';
@@ -47,7 +47,7 @@ export class SourceWatches {
 
   /**
    * Resolves once the sources of a Release are watched, so that no change after a later fetch is missed.
-   * @throws Halt `SourceFailed` if they cannot be watched; the Release is woken when they can
+   * @throws ReconcileError `SourceFailed` if they cannot be watched; the Release is woken when they can
    */
   async follow(key: string, release: Pick<Release, 'metadata' | 'spec'>, signal: AbortSignal): Promise<void> {
     const places = await Promise.all(placesOf(release).map((place) => this.#served(place)));
@@ -156,12 +156,12 @@ function versionsOf(objects: readonly KubeObject[]): string {
     .join();
 }
 
-function watchFailed(error: unknown): Halt {
+function watchFailed(error: unknown): ReconcileError {
   const said = error instanceof Error ? error.message : String(error);
   const reason = isUnserved(error)
     ? 'the cluster does not serve its kind: install the source-controller of Flux, or use another kind of source'
     : said;
-  return new Halt(`watching the source failed: ${reason}`, {
+  return new ReconcileError(`watching the source failed: ${reason}`, {
     reason: 'SourceFailed',
     stage: 'Source',
     resume: 'retry',

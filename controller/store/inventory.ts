@@ -18,7 +18,7 @@ import { findLive } from '../../kube/find.ts';
 import { isRestoredShard, releaseOfShard } from './inventoryEdits.ts';
 import { Uses } from '../base/uses.ts';
 import { FORMAT } from '../../api/format.ts';
-import { refuseNewer } from '../../engine/migrate/door.ts';
+import { refuseNewer } from '../../engine/migrate/migrate.ts';
 
 /** One shard as it was last read or written. */
 export interface InventoryShard {

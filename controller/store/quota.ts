@@ -12,11 +12,11 @@ export function exceedsSecretQuota(error: unknown): boolean {
 
 /**
  * Creates Secrets, and makes room for them while a quota refuses.
- * @param makeRoom deletes something; false if nothing may go
+ * @param freeQuota deletes something; false if nothing may go
  */
 export async function withinQuota(
   create: () => Promise<void>,
-  makeRoom: () => Promise<boolean>,
+  freeQuota: () => Promise<boolean>,
 ): Promise<void> {
   for (let tries = 0; ; tries++) {
     try {
@@ -24,7 +24,7 @@ export async function withinQuota(
       return;
     } catch (error) {
       const waitMs = RECOUNT_MS[tries % (RECOUNT_MS.length + 1)];
-      if (!exceedsSecretQuota(error) || (waitMs === undefined && !(await makeRoom()))) throw error;
+      if (!exceedsSecretQuota(error) || (waitMs === undefined && !(await freeQuota()))) throw error;
       await delay(waitMs ?? RECOUNT_MS[0]);
     }
   }

@@ -4,8 +4,8 @@ import type { ApplyError } from '../../apply/object/applyError.ts';
 import { objectsOfPlan, type PlannedObject, type PlannedWave } from '../../engine/plan/plan.ts';
 import type { HealthOf } from '../../engine/status/renderHealth.ts';
 import { WaveEntries } from '../../engine/status/waveEntries.ts';
-import { Halt, isHold } from '../base/halt.ts';
-import { applyFailure, haltOf } from '../base/haltOf.ts';
+import { ReconcileError, isHold } from '../base/reconcileError.ts';
+import { applyFailure, toReconcileError } from '../base/toReconcileError.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { Backends } from './backends.ts';
 import { closedGate, type GateInput, holdBefore } from './gate.ts';
@@ -29,7 +29,7 @@ export interface ApplyOptions {
 /** The wave in which an apply ended early, or before which it waits. */
 export interface StoppedAt {
   wave: number;
-  reason: Halt['reason'];
+  reason: ReconcileError['reason'];
 }
 
 export interface AppliedWaves {
@@ -40,7 +40,7 @@ export interface AppliedWaves {
   /** The applied waves; the last one may be incomplete. */
   waves: readonly WaveProgress[];
   /** Why not all waves are applied. */
-  stop?: Halt;
+  stop?: ReconcileError;
   stoppedAt?: StoppedAt;
 }
 
@@ -68,7 +68,7 @@ export async function applyWaves(
 
 interface Blocked {
   wave: number;
-  by: Halt;
+  by: ReconcileError;
 }
 
 /** One application of a render, and what it has done so far. */
@@ -114,15 +114,15 @@ class Application {
     const { waves } = this.#current.plan;
     for (const [index, wave] of waves.entries()) {
       const [previous, next] = [waves[index - 1], waves[index + 1]];
-      const halt = closedGate(this.#gate, wave, previous) ?? (await this.#complete(wave, next));
-      const by = halt !== undefined || next === undefined ? this.#cause(halt) : undefined;
+      const stopError = closedGate(this.#gate, wave, previous) ?? (await this.#complete(wave, next));
+      const by = stopError !== undefined || next === undefined ? this.#cause(stopError) : undefined;
       if (by !== undefined) return { wave: wave.number, by };
     }
     return undefined;
   }
 
   /** Applies and purges one wave. @returns what blocks the next one */
-  async #complete(wave: PlannedWave, next: PlannedWave | undefined): Promise<Halt | undefined> {
+  async #complete(wave: PlannedWave, next: PlannedWave | undefined): Promise<ReconcileError | undefined> {
     try {
       const waiting = await this.#apply(wave);
       if (waiting.length > 0) {
@@ -136,16 +136,16 @@ class Application {
       return undefined;
     } catch (error) {
       this.#run.signal.throwIfAborted();
-      return haltOf(error);
+      return toReconcileError(error);
     }
   }
 
   /** Gates and stages would never open for objects whose Namespace is being deleted, so those are the cause then. */
-  #cause(halt: Halt | undefined): Halt | undefined {
-    const isInVain = halt?.stage === undefined || halt.reason === 'WaveFailed';
+  #cause(stopError: ReconcileError | undefined): ReconcileError | undefined {
+    const isInVain = stopError?.stage === undefined || stopError.reason === 'WaveFailed';
     return this.#inTerminatingNamespace.length > 0 && isInVain
       ? applyFailure(this.#inTerminatingNamespace)
-      : halt;
+      : stopError;
   }
 
   async #apply(wave: PlannedWave): Promise<WaitingObject[]> {
@@ -162,7 +162,7 @@ class Application {
   }
 }
 
-function asHold(error: unknown): Halt {
+function asHold(error: unknown): ReconcileError {
   if (!isHold(error)) throw error;
   return error;
 }
@@ -216,7 +216,7 @@ function watchInBackground(
   return true;
 }
 
-function waitsFor(wave: PlannedWave, waiting: readonly WaitingObject[], waits: Waits): Halt {
+function waitsFor(wave: PlannedWave, waiting: readonly WaitingObject[], waits: Waits): ReconcileError {
   const reasons = [
     ...waits.prerequisites.explain(missingOf(waiting, waits)),
     ...waiting.flatMap(({ services = [] }) => waits.backends.explain(services)),
@@ -224,7 +224,7 @@ function waitsFor(wave: PlannedWave, waiting: readonly WaitingObject[], waits: W
   ];
   const many = waiting.length === 1 ? '1 object waits' : `${waiting.length} objects wait`;
   const failure = `${many}: ${[...new Set(reasons)].join('; ')}`;
-  return new Halt(`wave ${wave.number}: ${failure}`, {
+  return new ReconcileError(`wave ${wave.number}: ${failure}`, {
     failure,
     reason: 'WaitingForStage',
     resume: 'event',

@@ -17,7 +17,7 @@ import {
 import { awaitedBy, gateOf, isStaged, nameUnhealthy } from '../../engine/waves/gate.ts';
 import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
-import { applyFailure } from '../base/haltOf.ts';
+import { applyFailure } from '../base/toReconcileError.ts';
 import { writeInOrder } from '../base/writeInOrder.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Backends } from './backends.ts';
@@ -94,7 +94,7 @@ export class WaveApplier {
 
   /**
    * @returns the objects that still wait
-   * @throws Halt with all errors of the stage that failed, after which no other stage is applied, and of instances
+   * @throws ReconcileError with all errors of the stage that failed, after which no other stage is applied, and of instances
    */
   async apply(wave: PlannedWave): Promise<WaitingObject[]> {
     const isGated = this.#gate.healthOf !== undefined && isStaged(wave, this.#current.plan.defaultStrategy);

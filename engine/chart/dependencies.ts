@@ -95,10 +95,10 @@ export function refuseOtherVersion(
     (entry) => entry['name'] === name && localFolder(dependencyOf(entry), folder) !== undefined,
   );
   const ranges = own.map((entry) => dependencyOf(entry).range);
-  const isSteered = own.some(
+  const isExternallyManaged = own.some(
     (entry) => (entry['alias'] ?? entry['condition'] ?? entry['tags']) !== undefined,
   );
-  if (isSteered && ranges.every((range) => isOutside(version, range)))
+  if (isExternallyManaged && ranges.every((range) => isOutside(version, range)))
     throw problem(
       `${posix.join(folder, 'Chart.yaml')}: dependency ${name}`,
       `its folder has version ${version}, but the chart asks for ${ranges.join(' and ')}`,

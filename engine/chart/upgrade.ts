@@ -32,7 +32,7 @@ export interface Before {
 }
 
 /** Why it cannot be told which value a key should have, and how to keep the live one. */
-const DOUBTS = {
+const AMBIGUITIES = {
   // It may be a default that the chart has fixed, or the password of a database that has left the values.
   WasFixed: {
     why: 'its value came from the chart or its values, and is random now',
@@ -44,7 +44,7 @@ const DOUBTS = {
       'if one login replaces another, remove the old one in an upgrade of its own. Otherwise set the value in the values, or edit the live value to the form that the chart gives it now',
   },
 } as const;
-type Doubt = keyof typeof DOUBTS;
+type Ambiguity = keyof typeof AMBIGUITIES;
 
 /**
  * Gives an upgrade those values, also where other objects repeat them.
@@ -60,7 +60,7 @@ export function withLiveRandomValues(
   const plain = leavesOf(unsalted);
   const isCertificate = certificatesOf(random.rendered.map(({ object }) => object));
   const renew = renewalOf(random, renews);
-  const doubts = new Map<string, Doubt>();
+  const ambiguities = new Map<string, Ambiguity>();
   const { texts } = random.keep(running, {
     twinOf: ({ path, own, twin: given }, object) => {
       if (typeof own !== 'string' || typeof given !== 'string') return given;
@@ -80,7 +80,7 @@ export function withLiveRandomValues(
       if (typeof own !== 'string' || typeof twin !== 'string' || typeof live !== 'string' || own === twin)
         return undefined;
       if (isSecretObject(object) && fixed[keyAt(object, path)] === live && !onlyGainsParts(own, twin, live)) {
-        doubts.set(keyAt(object, path), 'WasFixed');
+        ambiguities.set(keyAt(object, path), 'WasFixed');
         return own;
       }
       const isWhole = isAllRandom(own, twin) || (decoded(own) !== undefined && decoded(twin) !== undefined);
@@ -88,24 +88,24 @@ export function withLiveRandomValues(
     },
     isChecksum: () => false,
     lost: ({ path }, object, isAbsent) => {
-      if (!isAbsent && isSecretObject(object)) doubts.set(keyAt(object, path), 'PartIsLost');
+      if (!isAbsent && isSecretObject(object)) ambiguities.set(keyAt(object, path), 'PartIsLost');
       else
         notes.push(
           `${nameOf(object)}: a random part of ${path.slice(1)} cannot be found in the live value, and is new`,
         );
     },
   });
-  refuseDoubts(doubts, isOfApply);
+  refuseAmbiguities(ambiguities, isOfApply);
   return { texts, notes };
 }
 
 /** The command names all keys, since a request that fails renews none of them. */
-function refuseDoubts(doubts: ReadonlyMap<string, Doubt>, isOfApply: boolean): void {
-  const [first] = doubts.values();
+function refuseAmbiguities(ambiguities: ReadonlyMap<string, Ambiguity>, isOfApply: boolean): void {
+  const [first] = ambiguities.values();
   if (first === undefined) return;
-  const words = [...doubts.keys()].map((key) => `secret/${key}`);
+  const words = [...ambiguities.keys()].map((key) => `secret/${key}`);
   const command = isOfApply ? 'repeat this command with' : 'run kubectl convoy release sync NAME';
-  const { why, toKeep } = DOUBTS[first];
+  const { why, toKeep } = AMBIGUITIES[first];
   throw problem(words.join(', '), why, `${toKeep}. To replace it, ${command} ${words.join(' ')} --rerender`);
 }
 

@@ -6,7 +6,7 @@ import { groupKindOf, type KubeObject } from '../../api/object.ts';
 import { podSpecPath } from '../objects/podSpec.ts';
 import { fieldPaths, type FieldSet, minus, sameIn, union, within, without } from './fieldSet.ts';
 import { appliedBy, fieldsOf, type ManagedFields, managedFieldsOf } from './mark.ts';
-import { withoutPaths } from './spared.ts';
+import { withoutPaths } from './ignoredFields.ts';
 import { isByHand, partAt } from './takeOver.ts';
 
 const WORKLOADS = ['apps/Deployment', 'apps/StatefulSet', 'apps/DaemonSet', 'batch/CronJob'];
@@ -14,7 +14,7 @@ const WORKLOADS = ['apps/Deployment', 'apps/StatefulSet', 'apps/DaemonSet', 'bat
 const KEPT = '-kept';
 
 /** A manifest, and what it leaves to others: the paths of `ignoreFields` and of `allow-drift`, or everything. */
-interface Spared {
+interface ManifestWithIgnored {
   object: KubeObject;
   yielded?: readonly string[] | undefined;
   allowed?: readonly string[] | undefined;
@@ -46,7 +46,7 @@ function addedBy(edits: readonly ManagedFields[], live: KubeObject): FieldSet | 
  */
 function takeAdditions(
   live: KubeObject,
-  { object, yielded = [], allowed = [], updatePolicy }: Spared,
+  { object, yielded = [], allowed = [], updatePolicy }: ManifestWithIgnored,
   since: string | undefined,
 ): { added: FieldSet; owners: ManagedFields[] } | undefined {
   const own = appliedBy(live, FIELD_MANAGER);
@@ -73,14 +73,18 @@ function takeAdditions(
 /** @returns the new managedFields; undefined if there are no additions */
 export function withAdditionsTaken(
   live: KubeObject,
-  planned: Spared,
+  planned: ManifestWithIgnored,
   since: string | undefined,
 ): ManagedFields[] | undefined {
   return takeAdditions(live, planned, since)?.owners;
 }
 
 /** Predicts the object after withAdditionsTaken and the next apply, without the defaults of the API server. */
-export function withoutAdditions(live: KubeObject, planned: Spared, since: string | undefined): KubeObject {
+export function withoutAdditions(
+  live: KubeObject,
+  planned: ManifestWithIgnored,
+  since: string | undefined,
+): KubeObject {
   const taken = takeAdditions(live, planned, since);
   if (taken === undefined) return live;
   const others = taken.owners.filter(({ manager }) => manager !== FIELD_MANAGER);

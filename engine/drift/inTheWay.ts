@@ -12,7 +12,7 @@ export interface Cause {
  * list with the same name as one of the manifest. The manifest replaces what is removed, so that the result is valid.
  * @returns undefined if nothing of the kind is found
  */
-export function withoutObstacles(live: object, manifest: object, causes: readonly Cause[]): unknown {
+export function withoutBlockers(live: object, manifest: object, causes: readonly Cause[]): unknown {
   const cleared = causes.reduce<unknown>((object, { field = '', reason }) => {
     const path = field.split(/[.[\]]/).filter((step) => step !== '');
     if (path.length < 2 || path[0] === 'metadata' || path[0] === 'status') return object;
@@ -22,7 +22,7 @@ export function withoutObstacles(live: object, manifest: object, causes: readonl
 }
 
 /** For each rejected field, the path of the smallest list or map in which another field may contradict it. */
-export function surroundingsOf(manifest: object, causes: readonly Cause[]): string[][] {
+export function enclosingPathsOf(manifest: object, causes: readonly Cause[]): string[][] {
   return causes
     .map(({ field = '' }) => {
       const path = field.replace(/\[.*/s, '').split('.');

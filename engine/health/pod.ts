@@ -52,12 +52,13 @@ function waiting(subject: Subject): Assessment {
   const stuck = containers(subject).find(
     (container) => STUCK.has(reasonOf(container)) || hasCrashed(container),
   );
-  if (stuck) return degradedAfter(trouble(stuck), ready?.since ?? metadata.time('creationTimestamp'), now);
+  if (stuck)
+    return degradedAfter(containerProblem(stuck), ready?.since ?? metadata.time('creationTimestamp'), now);
 
   const scheduled = findCondition(status, 'PodScheduled');
   if (scheduled?.status === 'False') return progressing(phrases('not scheduled', explain(scheduled)));
   const starting = containers(subject).find((container) => reasonOf(container) !== '');
-  if (starting) return progressing(trouble(starting));
+  if (starting) return progressing(containerProblem(starting));
   return progressing(phrases('not ready yet', ready ? explain(ready) : ''));
 }
 
@@ -89,7 +90,7 @@ function reasonOf(container: Fields): string {
  * Returns a message such as `container web: CrashLoopBackOff (3 restarts, last exit code 1): back-off 40s restarting
  * …`.
  */
-function trouble(container: Fields): string {
+function containerProblem(container: Fields): string {
   const past = history(container).join(', ');
   const reason = past === '' ? reasonOf(container) : `${reasonOf(container)} (${past})`;
   return phrases(

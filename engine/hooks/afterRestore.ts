@@ -18,7 +18,7 @@ export function syncHooksOf(release: Release, plan: Pick<Plan, 'hooks'>): NonNul
 }
 
 /** Those that stay as a part of the application, such as a policy or an instance of the chart's own CRD. */
-export function lastingAmong(hooks: readonly NonNullable<Hook['chart']>[]): ObjectKey[] {
+export function persistentAmong(hooks: readonly NonNullable<Hook['chart']>[]): ObjectKey[] {
   const keys = hooks.flatMap(({ object, deleteIf }) => (deleteIf.includes('Succeeded') ? [] : keyOf(object)));
   return [...new Map(keys.filter((key) => !isWork(key)).map((key) => [keyString(key), key])).values()];
 }
@@ -26,7 +26,7 @@ export function lastingAmong(hooks: readonly NonNullable<Hook['chart']>[]): Obje
 /** See `status.chart.madeByInstall`. The render of an upgrade does not have these. */
 export function madeOnlyByInstall(release: Release, plan: Pick<Plan, 'hooks'>): ObjectKey[] {
   const hooks = syncHooksOf(release, plan).filter(({ object }) => !isUpgradeHook(object));
-  return lastingAmong(hooks).slice(0, MAX_UNMADE);
+  return persistentAmong(hooks).slice(0, MAX_UNMADE);
 }
 
 function isUpgradeHook(object: KubeObject): boolean {
@@ -56,11 +56,11 @@ export function isRepeated({ status }: Release, object: KubeObject, all: readonl
   const { missing = [], unfilled = [] } = status?.afterRestore ?? {};
   if (missing.length + unfilled.length === 0) return false;
   const hasUpgradeJob = all.some((one) => isWork(keyOf(one)) && isUpgradeHook(one));
-  const isLasting = !isWork(keyOf(object)) && !deletePoliciesOf(object).includes('hook-succeeded');
+  const isPersistent = !isWork(keyOf(object)) && !deletePoliciesOf(object).includes('hook-succeeded');
   return (
     isUpgradeHook(object) ||
     missing.includes(describe(keyOf(object))) ||
-    (unfilled.length > 0 && !hasUpgradeJob && !isLasting)
+    (unfilled.length > 0 && !hasUpgradeJob && !isPersistent)
   );
 }
 

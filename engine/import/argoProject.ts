@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { textAt } from '../objects/pointer.ts';
 import { settingsIn } from './argoLogins.ts';
 import { Fields, type Finding } from './fields.ts';
-import type { Foreign, Surroundings } from './imported.ts';
+import type { Foreign, ImportContext } from './imported.ts';
 import { TOKEN } from './sets/placeholders.ts';
 import { globMatches } from '../objects/patterns.ts';
 
@@ -12,7 +12,7 @@ const ACCOUNT =
 /** These keys of a cluster Secret limit nothing. */
 const OF_CLUSTER = /^(?:name|server|config|project|shard|clusterResources)$/;
 
-export function limitsOn({ object: application }: Foreign, { all }: Surroundings): Finding[] {
+export function limitsOn({ object: application }: Foreign, { all }: ImportContext): Finding[] {
   const findings: Finding[] = [];
   const input = all.map(({ object }) => object);
   const name = textAt(application, '/spec/project') ?? 'default';

@@ -4,7 +4,7 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { valueAt } from '../objects/pointer.ts';
 import { withVerify } from '../source/signed.ts';
 import { Fields } from './fields.ts';
-import type { CommandWords, Surroundings } from './imported.ts';
+import type { CommandWords, ImportContext } from './imported.ts';
 
 const KEYS = 'argocd-gpg-keys-cm';
 
@@ -26,7 +26,7 @@ const NONE: Signatures = { verified: (source) => source, prepare: [] };
 /** @param spec of an Application. @returns `keys`: the steps that the handover needs for them */
 export function withSignatures(
   spec: Fields,
-  around: Surroundings,
+  around: ImportContext,
   { source, content, ...place }: { source: Source; content: object } & Homes,
 ): { source: Source; content: object; keys: CommandWords[] } {
   const { helm } = content as Content;
@@ -41,7 +41,7 @@ export function withSignatures(
 /** Argo CD checks its Git generators, too. The Releases of a set find their keys in its namespace. */
 export function withSignedGenerators(
   application: unknown,
-  around: Surroundings,
+  around: ImportContext,
   { spec, namespace }: { spec: ReleaseSet['spec']; namespace: string },
 ): { spec: ReleaseSet['spec']; keys: CommandWords[] } {
   const sources = [
@@ -63,7 +63,7 @@ export function withSignedGenerators(
 
 function signaturesFor(
   spec: Fields,
-  { all }: Surroundings,
+  { all }: ImportContext,
   { namespace, from, sources }: Homes & { sources: readonly (Source | undefined)[] },
 ): Signatures {
   if (!sources.some((source) => source?.git !== undefined)) return NONE;

@@ -16,7 +16,7 @@ export interface Finding {
   why: string;
 }
 
-interface Ledger {
+interface FieldRecord {
   read: Set<string>;
   /** The maps and lists that are known, although not all in them may be. */
   opened: Set<string>;
@@ -47,18 +47,18 @@ const UNKNOWN = 'Convoy has no such setting: check that the Release can do witho
 export class Fields {
   readonly path: string;
   readonly #map: Record<string, unknown>;
-  readonly #ledger: Ledger;
+  readonly #record: FieldRecord;
 
   /** @param findings receives those of this map and all below it */
   static of(value: unknown, path: string, findings: Finding[]): Fields {
     return new Fields(value, path, { read: new Set(), opened: new Set(), findings });
   }
 
-  private constructor(value: unknown, path: string, ledger: Ledger) {
+  private constructor(value: unknown, path: string, record: FieldRecord) {
     this.#map = isMap(value) ? value : {};
     this.path = path;
-    this.#ledger = ledger;
-    ledger.opened.add(path);
+    this.#record = record;
+    record.opened.add(path);
   }
 
   has(name: string): boolean {
@@ -66,13 +66,13 @@ export class Fields {
   }
 
   at(name: string): Fields {
-    return new Fields(this.#map[name], `${this.path}.${name}`, this.#ledger);
+    return new Fields(this.#map[name], `${this.path}.${name}`, this.#record);
   }
 
   list(name: string): Fields[] {
-    this.#ledger.opened.add(`${this.path}.${name}`);
+    this.#record.opened.add(`${this.path}.${name}`);
     return this.#items(name).map(
-      (item, index) => new Fields(item, `${this.path}.${name}[${index}]`, this.#ledger),
+      (item, index) => new Fields(item, `${this.path}.${name}[${index}]`, this.#record),
     );
   }
 
@@ -83,13 +83,13 @@ export class Fields {
 
   /** The field with everything below it, as it is. */
   take(name: string): unknown {
-    this.#ledger.read.add(`${this.path}.${name}`);
+    this.#record.read.add(`${this.path}.${name}`);
     return this.#map[name] ?? undefined;
   }
 
   /** Leaves the whole map to somebody else. */
   skip(): void {
-    this.#ledger.read.add(this.path);
+    this.#record.read.add(this.path);
   }
 
   /** Undefined if it is empty. */
@@ -132,25 +132,25 @@ export class Fields {
   }
 
   report(fate: Fate, name: string, why: string): void {
-    this.#ledger.findings.push({ field: name === '' ? this.path : `${this.path}.${name}`, fate, why });
+    this.#record.findings.push({ field: name === '' ? this.path : `${this.path}.${name}`, fate, why });
   }
 
   /** Reports the fields below this map that nothing has read. */
   reportRest(): void {
     const visit = (value: unknown, path: string, isInUnused = false): void => {
-      if (value === null || this.#ledger.read.has(path)) return;
-      const isOpened = this.#ledger.opened.has(path);
+      if (value === null || this.#record.read.has(path)) return;
+      const isOpened = this.#record.opened.has(path);
       const isUnused = isInUnused || (!isOpened && SOMETIMES_READ.test(path));
       if (path.length > this.path.length + MAX_PATH)
-        this.#ledger.findings.push({ field: `${path.slice(0, MAX_PATH)}…`, fate: 'edit', why: UNKNOWN });
+        this.#record.findings.push({ field: `${path.slice(0, MAX_PATH)}…`, fate: 'edit', why: UNKNOWN });
       // An empty map may switch something on.
       else if (isEmpty(value) && !isOpened && !isUnused)
-        this.#ledger.findings.push({ field: path, fate: 'edit', why: UNKNOWN });
+        this.#record.findings.push({ field: path, fate: 'edit', why: UNKNOWN });
       else if (Array.isArray(value))
         value.forEach((item, index) => visit(item, `${path}[${index}]`, isUnused));
       else if (isMap(value))
         for (const [name, field] of Object.entries(value)) visit(field, `${path}.${name}`, isUnused);
-      else this.#ledger.findings.push({ field: path, fate: 'edit', why: UNKNOWN });
+      else this.#record.findings.push({ field: path, fate: 'edit', why: UNKNOWN });
     };
     visit(this.#map, this.path);
   }

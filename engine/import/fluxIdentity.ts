@@ -4,7 +4,7 @@ import type { Source } from '../../api/release.ts';
 import { problemOfRegistry } from '../identity/hosts.ts';
 import { ANNOTATIONS } from '../identity/trust.ts';
 import type { Fields } from './fields.ts';
-import type { Foreign, Surroundings } from './imported.ts';
+import type { Foreign, ImportContext } from './imported.ts';
 
 const CLOUDS = new Map<string, Exclude<Identity['provider'], 'Kubernetes'>>([
   ['aws', 'AWS'],
@@ -18,7 +18,7 @@ const GUIDE = 'docs/guides/identity.md';
 export function withIdentity(
   source: Source | undefined,
   spec: Fields,
-  { there, here, around }: Record<'there' | 'here', string> & { around: Surroundings },
+  { there, here, around }: Record<'there' | 'here', string> & { around: ImportContext },
 ): Source | undefined {
   const named = spec.text('provider') ?? 'generic';
   const provider = CLOUDS.get(named);
@@ -64,7 +64,7 @@ export function withIdentity(
 function annotationsOf(
   name: string | undefined,
   namespace: string | undefined,
-  { all }: Surroundings,
+  { all }: ImportContext,
 ): object | undefined {
   const account = all.find(
     ({ object: { kind, metadata } }) =>
@@ -91,7 +91,7 @@ function reportAnnotations(
 export function keyIdentityIn(
   decryption: Fields,
   { object }: Foreign,
-  around: Surroundings,
+  around: ImportContext,
 ): Identity | undefined {
   const serviceAccountName = decryption.text('serviceAccountName');
   if (serviceAccountName === undefined) return undefined;

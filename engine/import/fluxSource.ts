@@ -11,7 +11,7 @@ import {
   pathOf,
   type StandIn,
   type CommandWords,
-  type Surroundings,
+  type ImportContext,
 } from './imported.ts';
 import { textsOf } from './kustomizeSettings.ts';
 import { parseKustomizeParts } from '../yaml/yaml.ts';
@@ -35,7 +35,7 @@ export interface FluxSource {
 /** The object that names a source. */
 export interface Consumer {
   from: Foreign;
-  around: Surroundings;
+  around: ImportContext;
   findings: Finding[];
 }
 
@@ -169,7 +169,7 @@ function nearest(found: readonly Foreign[], { file }: Foreign): Foreign | undefi
 function bootstrapped(
   kind: string,
   name: string,
-  { all }: Surroundings,
+  { all }: ImportContext,
   reference: Fields,
 ): Foreign | undefined {
   for (const { object, file } of all) {

@@ -10,13 +10,13 @@ import { withoutSecrets } from './secrets.ts';
 import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
 import { reportLostLockdown } from './fluxTenants.ts';
-import { withoutRelease, type Foreign, type Imported, type Surroundings } from './imported.ts';
+import { withoutRelease, type Foreign, type Imported, type ImportContext } from './imported.ts';
 import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
 import { addLogins } from './argoLogins.ts';
 import { subscriptionsOf } from './subscriptions.ts';
 import { firstLines } from '../../api/text.ts';
 
-const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings) => Imported | Imported[]>> =
+const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: ImportContext) => Imported | Imported[]>> =
   {
     'argoproj.io/Application': importMember,
     'argoproj.io/ApplicationSet': importSet,
@@ -24,7 +24,7 @@ const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings)
     'helm.toolkit.fluxcd.io/HelmRelease': importHelmRelease,
   };
 
-function importMember(from: Foreign, around: Surroundings): Imported[] {
+function importMember(from: Foreign, around: ImportContext): Imported[] {
   const set = around.all.find((one) => isMadeBy(from, one));
   if (set !== undefined && around.prefersSets === true) return [];
   const findings: Finding[] = [];
@@ -50,7 +50,7 @@ function hasOnlyLists({ object }: Foreign): boolean {
 }
 
 /** Lists become plain Releases, and so do the Applications of an ApplicationSet if the input has them. */
-function importSet(from: Foreign, around: Surroundings): Imported[] {
+function importSet(from: Foreign, around: ImportContext): Imported[] {
   const isList = hasOnlyLists(from);
   const given = new Set(
     around.all.filter((one) => isMadeBy(one, from)).map(({ object }) => object.metadata.name),
@@ -76,7 +76,7 @@ export function isMadeBy(
 }
 
 /** Converts the applications of Argo CD and Flux among some objects, which all have a namespace. */
-export function importAll(around: Surroundings): Imported[] {
+export function importAll(around: ImportContext): Imported[] {
   const converted = around.all.flatMap((from) => CONVERSIONS[groupKindOf(from.object)]?.(from, around) ?? []);
   const hasSets = converted.some(({ made }) => made !== undefined);
   const clusters = hasSets
@@ -105,7 +105,7 @@ export function importAll(around: Surroundings): Imported[] {
     `${made?.kind ?? ''} ${release.metadata.namespace ?? ''}/${release.metadata.name}`;
   const byId = Map.groupBy(all, idOf);
   return all.map((one) =>
-    (one.release ?? one.made) === undefined ? one : withDoubts(one, byId.get(idOf(one)) ?? []),
+    (one.release ?? one.made) === undefined ? one : withUnverified(one, byId.get(idOf(one)) ?? []),
   );
 }
 
@@ -129,7 +129,7 @@ const TOO_LARGE = 'its Release would be too large: move the values into a file o
 const IS_TOOL = 'it installs the tool that you are leaving: uninstall it after the handover';
 
 /** A file is not always what the cluster gets. @param namesakes those with the same name, itself among them */
-function withDoubts(one: Imported, namesakes: readonly Imported[]): Imported {
+function withUnverified(one: Imported, namesakes: readonly Imported[]): Imported {
   const { from, findings } = one;
   const other = namesakes.find(
     (namesake) =>

@@ -47,7 +47,7 @@ export interface Marker {
 }
 
 /** What the conversions know besides the object itself. */
-export interface Surroundings {
+export interface ImportContext {
   all: readonly Foreign[];
   /** The address for a source that is not among the objects. */
   repository: string | undefined;

@@ -5,7 +5,7 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
-import type { ReleaseNews } from './news.ts';
+import type { ReleaseNotification } from './ofRelease.ts';
 import { isCausedBy, isQueued } from '../summary/reasons.ts';
 import { commitFactsOf, commitText, revisionWord } from '../source/revisions.ts';
 
@@ -16,7 +16,7 @@ export function isWanted({ events }: { events?: readonly string[] }, { event }: 
   return events?.includes(event) ?? event !== 'Succeeded';
 }
 
-export function releaseMessage(release: Release, news: ReleaseNews): Message {
+export function releaseMessage(release: Release, news: ReleaseNotification): Message {
   const { name, namespace = '' } = release.metadata;
   const { event, title, summary, details, remedies, listed } = news;
   const why = `kubectl convoy release why ${name} -n ${namespace}`;

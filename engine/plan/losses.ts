@@ -31,10 +31,10 @@ export function lossOfAll(
   );
   const losesAll = old.size > 0 && !next.some(({ key }) => old.has(keyString(key)));
   // A Job or a bare Pod comes and goes with a version, and a hook is no part of it.
-  const isLasting = (key: ObjectKey): boolean => losesAll || (key.kind !== 'Job' && key.kind !== 'Pod');
-  const workloads = running.filter((key) => hasContainers(key.group, key.kind) && isLasting(key));
+  const isPersistent = (key: ObjectKey): boolean => losesAll || (key.kind !== 'Job' && key.kind !== 'Pod');
+  const workloads = running.filter((key) => hasContainers(key.group, key.kind) && isPersistent(key));
   const nextWorkloads = next
-    .filter(({ object, key }) => containersOfAnyKind(object).length > 0 && isLasting(key))
+    .filter(({ object, key }) => containersOfAnyKind(object).length > 0 && isPersistent(key))
     .filter(({ object }) => losesAll || chartPhasesOf(object) === undefined)
     .map(({ key }) => key);
   const [workload] = workloads;

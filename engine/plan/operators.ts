@@ -11,10 +11,10 @@ import { referencesIn } from '../objects/references.ts';
 export interface Operated {
   /** JSON pointers to fields that are left to other managers as soon as they take them. */
   yielded?: string[];
-  /** Fields that are sent as they are live, see withSteered. */
-  steered?: string[];
+  /** Fields that are sent as they are live, see withExternallyManaged. */
+  externallyManaged?: string[];
   /** If this is false, the controller has not taken them yet. */
-  isSteered?: (live: KubeObject) => boolean;
+  isExternallyManaged?: (live: KubeObject) => boolean;
   /** Objects that roll out changes of this one, and whose status says nothing about a change for so long. */
   followers?: { key: ObjectKey; lagMs: number }[];
 }
@@ -29,11 +29,11 @@ export function operatedIn(objects: readonly KubeObject[]): Map<string, Operated
   for (const object of objects)
     for (const claim of CLAIMS[groupKindOf(object)]?.(object, objects) ?? []) {
       const { kind, name = '', namespace = object.metadata.namespace ?? '' } = claim;
-      const { yielded, steered, isSteered, followers } = claim;
+      const { yielded, externallyManaged, isExternallyManaged, followers } = claim;
       const known = operated.getOrInsertComputed(`${kind}/${namespace}/${name}`, () => ({}));
       if (yielded !== undefined) (known.yielded ??= []).push(...yielded);
-      if (steered !== undefined) (known.steered ??= []).push(...steered);
-      if (isSteered !== undefined) known.isSteered = isSteered;
+      if (externallyManaged !== undefined) (known.externallyManaged ??= []).push(...externallyManaged);
+      if (isExternallyManaged !== undefined) known.isExternallyManaged = isExternallyManaged;
       if (followers !== undefined) (known.followers ??= []).push(...followers);
     }
   return operated;
@@ -82,7 +82,7 @@ function ofRollout(rollout: KubeObject): Claim[] {
   const followers = [{ key: keyOf(rollout), lagMs: REACTION_MS }];
   return [
     { ...targetOf(rollout, 'workloadRef'), followers, ...(scalesDown && { yielded: [REPLICAS] }) },
-    ...services.map((name) => ({ kind: 'Service', name, steered: [`/spec/selector/${HASH}`] })),
+    ...services.map((name) => ({ kind: 'Service', name, externallyManaged: [`/spec/selector/${HASH}`] })),
     ...ofIstio(routing, services),
     ...ofGateway(valueAt(routing, '/plugins/argoproj-labs~1gatewayAPI'), services),
   ];
@@ -95,21 +95,35 @@ function ofIstio(routing: unknown, services: readonly string[]): Claim[] {
   const weight = `route/${[...services, ...subsets].join('|')}/weight`;
   const all = [valueAt(routing, '/istio/virtualService'), ...listAt(routing, ['istio', 'virtualServices'])];
   return [
-    { kind: 'DestinationRule', name: textAt(rule, '/name'), steered: [`/spec/subsets/*/labels/${HASH}`] },
+    {
+      kind: 'DestinationRule',
+      name: textAt(rule, '/name'),
+      externallyManaged: [`/spec/subsets/*/labels/${HASH}`],
+    },
     ...all.map((one) => {
       const [name, namespace] = textAt(one, '/name')?.split('.') ?? [];
       const named = namesAt(one, '/routes').map((route) => `http/${escapedKey(route)}`);
       const routes = [...(named.length > 0 ? named : ['http/*']), 'tls/*', 'tcp/*'];
       const weights = routes.map((route) => `/spec/${route}/${weight}`);
-      return { kind: 'VirtualService', name, namespace, steered: [...weights, ...added.toReversed()] };
+      return {
+        kind: 'VirtualService',
+        name,
+        namespace,
+        externallyManaged: [...weights, ...added.toReversed()],
+      };
     }),
   ];
 }
 
 function ofGateway(plugin: unknown, services: readonly string[]): Claim[] {
-  const steered = [`/spec/rules/*/backendRefs/${services.join('|')}/weight`];
+  const externallyManaged = [`/spec/rules/*/backendRefs/${services.join('|')}/weight`];
   const names = [textAt(plugin, '/httpRoute'), ...namesAt(plugin, '/httpRoutes')];
-  return names.map((name) => ({ kind: 'HTTPRoute', name, namespace: textAt(plugin, '/namespace'), steered }));
+  return names.map((name) => ({
+    kind: 'HTTPRoute',
+    name,
+    namespace: textAt(plugin, '/namespace'),
+    externallyManaged,
+  }));
 }
 
 function namesAt(value: unknown, pointer: string): string[] {
@@ -136,13 +150,13 @@ function ofCanary(canary: KubeObject, all: readonly KubeObject[]): Claim[] {
   );
   const parked = ['/spec/template/spec/nodeSelector/flagger.app~1scale-to-zero'];
   return [
-    { ...target, followers, ...(target.kind === 'DaemonSet' && { steered: parked }) },
+    { ...target, followers, ...(target.kind === 'DaemonSet' && { externallyManaged: parked }) },
     ...settings.map(([kind, name]) => ({ kind, name, followers })),
     {
       kind: 'Service',
       name: textAt(canary, '/spec/service/name') ?? target.name,
-      steered: ['/spec/selector', '/spec/ports'],
-      isSteered: selectsPrimary,
+      externallyManaged: ['/spec/selector', '/spec/ports'],
+      isExternallyManaged: selectsPrimary,
     },
   ];
 }

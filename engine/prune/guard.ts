@@ -7,7 +7,7 @@ import { isConfirmedDespiteUse } from './confirmation.ts';
 import { isCustom } from './data.ts';
 import { isWellKnownDatabase } from './dataKinds.ts';
 import type { Fates, Hold } from './hold.ts';
-import type { GuardedPod, LeavingEntry, Snapshot } from './snapshot.ts';
+import type { GuardedPod, PruneCandidate, Snapshot } from './snapshot.ts';
 
 export const NETWORK_POLICY = { group: 'networking.k8s.io', kind: 'NetworkPolicy' } as const;
 
@@ -20,8 +20,8 @@ export function isNetworkPolicy({ group, kind }: Pick<ObjectKey, 'group' | 'kind
  * @param data the leaving objects that are data
  */
 export function holdAsGuard(
-  policy: LeavingEntry,
-  data: readonly LeavingEntry[],
+  policy: PruneCandidate,
+  data: readonly PruneCandidate[],
   { snapshot, fates }: { snapshot: Snapshot; fates: Fates },
 ): Hold | undefined {
   const pods = snapshot.guarded.get(keyString(policy));
@@ -51,7 +51,7 @@ export function holdAsGuard(
   }
 
   // Some operators put no owner on the pods of a database.
-  const ownerOf = ({ uids, isOfRelease }: GuardedPod): LeavingEntry | undefined =>
+  const ownerOf = ({ uids, isOfRelease }: GuardedPod): PruneCandidate | undefined =>
     fates.entryAmong(uids) ?? (isOfRelease ? undefined : running.find(isWellKnownDatabase));
   const exposed = pods.filter(({ hasOtherPolicy }) => !hasOtherPolicy).map(ownerOf);
   const store = running.find((one) => exposed.includes(one));
@@ -61,7 +61,7 @@ export function holdAsGuard(
     : guarding(store);
 }
 
-function guarding(store: LeavingEntry): Hold {
+function guarding(store: PruneCandidate): Hold {
   const why = `it guards the pods of ${describe(store)}`;
   return {
     wait: { for: 'Workload', why, users: [store.uid ?? ''] },
@@ -71,7 +71,7 @@ function guarding(store: LeavingEntry): Hold {
 }
 
 /** The policy may also admit somebody whose access was to end, so the Release is not ready. */
-function undecided(store: LeavingEntry, why: string): Hold {
+function undecided(store: PruneCandidate, why: string): Hold {
   return {
     wait: { for: 'Decision', why, users: [store.uid ?? ''] },
     on: { key: store },

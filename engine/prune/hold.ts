@@ -1,9 +1,9 @@
 // The terms in which verdict.ts and dataHolds.ts decide about an object that has left its Release.
 import type { Wait } from '../../api/inventory.ts';
 import { describe, type ObjectKey } from '../../api/object.ts';
-import type { LeavingEntry } from './snapshot.ts';
+import type { PruneCandidate } from './snapshot.ts';
 
-export type LeavingVerdict =
+export type PruneVerdict =
   | { is: 'go' }
   /** It stays in the inventory, and is decided again. */
   | ({ is: 'wait' } & Waiting)
@@ -30,11 +30,11 @@ export interface Hold extends Waiting {
 
 /** What is known to stay in the same decision. */
 export interface Fates {
-  waitOf(entry: LeavingEntry): Wait | undefined;
+  waitOf(entry: PruneCandidate): Wait | undefined;
   /** It is also `leave` for an object that is never deleted. */
-  fateOf(entry: LeavingEntry): LeavingVerdict['is'];
+  fateOf(entry: PruneCandidate): PruneVerdict['is'];
   /** The first of the leaving objects with one of these UIDs. */
-  entryAmong(uids: readonly string[]): LeavingEntry | undefined;
+  entryAmong(uids: readonly string[]): PruneCandidate | undefined;
 }
 
 export const timeOf = (ms: number): string => new Date(ms).toISOString();

@@ -191,7 +191,7 @@ export function urgencyOf(next: Report, stored: Report | undefined): Urgency {
   const isBootstrapping = ({ bootstrapInFlight = 0 }: Report): boolean => bootstrapInFlight > 0;
   if (STATES.some((field) => next[field] !== stored[field])) return 'now';
   if (isBootstrapping(next) !== isBootstrapping(stored)) return 'now';
-  const hasNews =
+  const hasChanges =
     NUMBERS.some((field) => next[field] !== stored[field]) || !isDeepStrictEqual(next.fields, stored.fields);
-  return hasNews ? 'soon' : 'not at all';
+  return hasChanges ? 'soon' : 'not at all';
 }

@@ -1,6 +1,6 @@
 import { formatDuration } from '../../api/duration.ts';
 import { onWaveFailure } from '../waves/gate.ts';
-import { allHealthy, anyUnhealthy, type Rollout, type Situation } from './rollout.ts';
+import { allHealthy, anyUnhealthy, type Rollout, type DecisionInput } from './rollout.ts';
 import { rollsBack } from '../objects/policy.ts';
 import { omit } from '../objects/value.ts';
 
@@ -25,38 +25,38 @@ export interface RolloutDecision {
  * Decides about the rollout of a Release, both before and after its render is applied (docs/reference/applying.md, "The state of a rollout").
  * The function is idempotent: with its own result as input, the decision stays the same.
  */
-export function decideRollout(situation: Situation): RolloutDecision {
-  const settled = settle(open(situation), situation);
-  return { ...settled, apply: wanted(settled.rollout, situation) };
+export function decideRollout(input: DecisionInput): RolloutDecision {
+  const settled = settle(open(input), input);
+  return { ...settled, apply: wanted(settled.rollout, input) };
 }
 
 /** Whether the decision depends on `target`, so that the caller has to look it up in the render store. */
-export function asksForTarget(situation: Situation): boolean {
-  const { isPinned, rollback, waveFailure } = situation;
-  const rollout = open(situation);
+export function asksForTarget(input: DecisionInput): boolean {
+  const { isPinned, rollback, waveFailure } = input;
+  const rollout = open(input);
   if (rollout === undefined || isPinned || !rollsBack(rollback) || rollout.state === 'RolledBack')
     return false;
-  if (waveFailure === undefined) return judgeRollout(rollout, situation).outcome === 'failed';
-  return rollback === 'OnWaveFailure' || isOverdue(rollout, situation);
+  if (waveFailure === undefined) return judgeRollout(rollout, input).outcome === 'failed';
+  return rollback === 'OnWaveFailure' || isOverdue(rollout, input);
 }
 
 /**
  * Restarts the deadline when the first object of a render is applied, so that earlier waiting time does not count.
  */
-export function beginApply(rollout: Rollout, situation: Pick<Situation, 'deadlineMs' | 'now'>): Rollout {
-  return rollout.state === 'Progressing' ? progressing(rollout.renderRef, situation) : rollout;
+export function beginApply(rollout: Rollout, input: Pick<DecisionInput, 'deadlineMs' | 'now'>): Rollout {
+  return rollout.state === 'Progressing' ? progressing(rollout.renderRef, input) : rollout;
 }
 
-function open(situation: Situation): Rollout | undefined {
-  const { rollback, before, isPinned, wasPinned, isForced, renderRef } = situation;
+function open(input: DecisionInput): Rollout | undefined {
+  const { rollback, before, isPinned, wasPinned, isForced, renderRef } = input;
   if (rollback === undefined) return undefined;
   if (isPinned) return before;
   const isNew = before?.renderRef !== renderRef || isForced || wasPinned;
-  return isNew ? progressing(renderRef, situation) : withoutPauses(before, situation);
+  return isNew ? progressing(renderRef, input) : withoutPauses(before, input);
 }
 
 /** Moves the start by the time of a pause. A pause does not excuse other objects that are unhealthy meanwhile. */
-function withoutPauses(rollout: Rollout, { health, now }: Situation): Rollout {
+function withoutPauses(rollout: Rollout, { health, now }: DecisionInput): Rollout {
   if (health?.renderRef !== rollout.renderRef) return rollout;
   const { pausedAt, ...running } = rollout;
   const isUnhealthy = anyUnhealthy(health, rollout.renderRef);
@@ -69,40 +69,43 @@ function withoutPauses(rollout: Rollout, { health, now }: Situation): Rollout {
 
 type Settled = Pick<RolloutDecision, 'rollout' | 'requeueAt'>;
 
-function settle(rollout: Rollout | undefined, situation: Situation): Settled {
-  const { isPinned, waveFailure, rollback, renderRef } = situation;
+function settle(rollout: Rollout | undefined, input: DecisionInput): Settled {
+  const { isPinned, waveFailure, rollback, renderRef } = input;
   if (isPinned) {
     if (waveFailure === undefined || rollback === undefined) return { rollout };
     const pinned = {
-      ...progressing(renderRef, situation),
+      ...progressing(renderRef, input),
       ...(rollout?.renderRef === renderRef ? rollout : {}),
     };
-    return { rollout: failByWave(pinned, waveFailure, situation) };
+    return { rollout: failByWave(pinned, waveFailure, input) };
   }
   if (rollout === undefined) return { rollout };
   const isFailed = waveFailure !== undefined && rollout.state !== 'RolledBack';
-  return settleByTime(isFailed ? failByWave(rollout, waveFailure, situation) : rollout, situation);
+  return settleByTime(isFailed ? failByWave(rollout, waveFailure, input) : rollout, input);
 }
 
-function settleByTime(rollout: Rollout, situation: Situation): Settled {
-  const { outcome, requeueAt } = judgeRollout(rollout, situation);
-  if (outcome === 'failed') return { rollout: failByDeadline(rollout, situation) };
+function settleByTime(rollout: Rollout, input: DecisionInput): Settled {
+  const { outcome, requeueAt } = judgeRollout(rollout, input);
+  if (outcome === 'failed') return { rollout: failByDeadline(rollout, input) };
   if (outcome === 'succeeded') return { rollout: succeeded(rollout) };
   return { rollout, ...(requeueAt === undefined ? {} : { requeueAt }) };
 }
 
 /** Whether the deadline has already passed when a wave fails. */
-function isOverdue(rollout: Rollout, situation: Situation): boolean {
-  return judgeRollout({ ...rollout, state: 'Failed' }, situation).outcome === 'failed';
+function isOverdue(rollout: Rollout, input: DecisionInput): boolean {
+  return judgeRollout({ ...rollout, state: 'Failed' }, input).outcome === 'failed';
 }
 
-function wanted(rollout: Rollout | undefined, { isPinned, mode, isAuthorised }: Situation): Wanted {
+function wanted(rollout: Rollout | undefined, { isPinned, mode, isAuthorised }: DecisionInput): Wanted {
   if (isPinned) return { what: 'render' };
   if (rollout?.state === 'RolledBack') return { what: 'lastHealthy' };
   return { what: mode === 'Manual' && !isAuthorised ? 'nothing' : 'render' };
 }
 
-function progressing(renderRef: string, { deadlineMs, now }: Pick<Situation, 'deadlineMs' | 'now'>): Rollout {
+function progressing(
+  renderRef: string,
+  { deadlineMs, now }: Pick<DecisionInput, 'deadlineMs' | 'now'>,
+): Rollout {
   const limit = deadlineMs === undefined ? '' : `, within ${formatDuration(deadlineMs)}`;
   return {
     state: 'Progressing',
@@ -120,8 +123,8 @@ function succeeded(rollout: Rollout): Rollout {
  * Handles a missed deadline: the rollout becomes RolledBack if the policy and the render store allow it, otherwise
  * Failed (docs/reference/rollout.md, "What happens when it fails").
  */
-function failByDeadline(rollout: Rollout, situation: Situation): Rollout {
-  const { rollback, deadlineMs = 0, target, health, postSync, applyFailure } = situation;
+function failByDeadline(rollout: Rollout, input: DecisionInput): Rollout {
+  const { rollback, deadlineMs = 0, target, health, postSync, applyFailure } = input;
   const canRollBack = rollsBack(rollback) && 'renderRef' in target;
   if (rollout.state === 'Failed' && !canRollBack) return rollout;
   const why: Why =
@@ -131,19 +134,19 @@ function failByDeadline(rollout: Rollout, situation: Situation): Rollout {
           `release did not become healthy within ${formatDuration(deadlineMs)}`,
           applyFailure ?? health?.unhealthy ?? '',
         ];
-  return ended(rollout, canRollBack, why, situation);
+  return ended(rollout, canRollBack, why, input);
 }
 
 /**
  * Handles a failed wave, even after the rollout had succeeded. If the state does not change, the previous message
  * remains.
  */
-function failByWave(rollout: Rollout, waveFailure: string, situation: Situation): Rollout {
-  const { rollback, isPinned, target } = situation;
+function failByWave(rollout: Rollout, waveFailure: string, input: DecisionInput): Rollout {
+  const { rollback, isPinned, target } = input;
   const circumstances = { pinned: isPinned, canRollBack: 'renderRef' in target };
   const { rollout: state } = onWaveFailure(rollback, circumstances);
   if (state === undefined || state === rollout.state) return rollout;
-  return ended(rollout, state === 'RolledBack', ['a wave failed', waveFailure], situation);
+  return ended(rollout, state === 'RolledBack', ['a wave failed', waveFailure], input);
 }
 
 /** The lines of a message; the second may be empty. */
@@ -153,14 +156,14 @@ function ended(
   rollout: Rollout,
   isRolledBack: boolean,
   [headline, details]: Why,
-  situation: Situation,
+  input: DecisionInput,
 ): Rollout {
-  const { rollback, isPinned, target, waveFailure } = situation;
+  const { rollback, isPinned, target, waveFailure } = input;
   const isRollbackAhead =
     !isRolledBack && !isPinned && rollsBack(rollback) && 'renderRef' in target && waveFailure !== undefined;
   const next = isRollbackAhead
     ? 'it will be rolled back if it is not healthy by its deadline'
-    : consequence(isRolledBack, situation);
+    : consequence(isRolledBack, input);
   return {
     ...omit(rollout, 'isRollbackAhead'),
     ...(isRollbackAhead && { isRollbackAhead }),
@@ -169,7 +172,7 @@ function ended(
   };
 }
 
-function consequence(isRolledBack: boolean, { rollback, isPinned, target }: Situation): string {
+function consequence(isRolledBack: boolean, { rollback, isPinned, target }: DecisionInput): string {
   if (isRolledBack) return `rolled back to ${'renderRef' in target ? target.renderRef : ''}`;
   if (isPinned) return 'not rolled back, because the Release is pinned';
   if (!rollsBack(rollback)) return 'not rolled back, because spec.failurePolicy.rollback is Never';
@@ -189,8 +192,8 @@ export interface RolloutVerdict {
  * Evaluates the health and the deadline of a rollout. Succeeded and RolledBack are final. A Failed rollout can still
  * succeed if all objects become healthy, or be rolled back at the deadline after a failed wave.
  */
-function judgeRollout({ state, renderRef, startedAt }: Rollout, situation: Situation): RolloutVerdict {
-  const { health, applyFailure, postSync, deadlineMs, rollback, now } = situation;
+function judgeRollout({ state, renderRef, startedAt }: Rollout, input: DecisionInput): RolloutVerdict {
+  const { health, applyFailure, postSync, deadlineMs, rollback, now } = input;
   if (state === 'Succeeded' || state === 'RolledBack') return { outcome: 'waits' };
   if (typeof postSync === 'object') return { outcome: 'failed' };
   if (postSync === undefined && allHealthy(health, renderRef)) return { outcome: 'succeeded' };

@@ -11,7 +11,7 @@ function segmentsOf(address: string): string[] {
 }
 
 /** Whether some server could take a segment for a step upwards, for several segments, or for the end of the path. */
-function isDoubtful(segment: string): boolean {
+function isAmbiguous(segment: string): boolean {
   let decoded: string;
   try {
     decoded = decodeURIComponent(segment).normalize('NFKC');
@@ -24,7 +24,7 @@ function isDoubtful(segment: string): boolean {
 /** Whether all servers read the address in the same way, and it has no query. */
 export function isPlainAddress(address: string): boolean {
   return (
-    parseGitUrl(address) !== null && !/[\\?#\p{Cc}]/u.test(address) && !segmentsOf(address).some(isDoubtful)
+    parseGitUrl(address) !== null && !/[\\?#\p{Cc}]/u.test(address) && !segmentsOf(address).some(isAmbiguous)
   );
 }
 

@@ -30,7 +30,7 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
   const { hookSync, hooks } = stranded === undefined ? lastHooksIn(status) : status;
   const isRollingBack = attempt?.kind === 'Rollback';
   const isOpen = rollout?.state === 'Progressing' && !isRollingBack;
-  const lasting = defined({
+  const persistent = defined({
     chart,
     contentType,
     target,
@@ -44,11 +44,12 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
     format: FORMAT,
     rollout: isOpen ? undefined : rollout && shortened(rollout),
     stranded:
-      stranded && defined({ ...omit(stranded, 'message', 'attempt'), hooks: lastingHooks(stranded.hooks) }),
+      stranded &&
+      defined({ ...omit(stranded, 'message', 'attempt'), hooks: persistentHooks(stranded.hooks) }),
     attempt: isRollingBack ? omit(attempt, 'waves', 'request') : undefined,
     probation: probation?.hasFailed === true ? probation : undefined,
     unfinished: unfinished?.map(shortened),
-    hooks: lastingHooks(hooks),
+    hooks: persistentHooks(hooks),
     // The annotation of the last request is restored too, and must not count as a new one.
     sync: sync?.recent && {
       recent: sync.recent
@@ -58,7 +59,7 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
   });
   return canonicalJson(
     defined({
-      status: lasting,
+      status: persistent,
       spec: defined({ pin: spec.pin, suspend: spec.suspend, suspendReason: spec.suspendReason }),
       pinMark: metadata.annotations?.[ROLLBACK_PIN],
       namespace: metadata.namespace,
@@ -66,12 +67,12 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
   );
 }
 
-function lastingHooks(hooks: readonly HookStatus[] | undefined): HookStatus[] | undefined {
-  return hooks?.map((hook) => lastingHook(hook, hooks));
+function persistentHooks(hooks: readonly HookStatus[] | undefined): HookStatus[] | undefined {
+  return hooks?.map((hook) => persistentHook(hook, hooks));
 }
 
 /** A phase that was under way begins again, since its Jobs may not be restored. */
-function lastingHook(hook: HookStatus, all: readonly HookStatus[]): HookStatus {
+function persistentHook(hook: HookStatus, all: readonly HookStatus[]): HookStatus {
   const { name, phase, namespace, object } = hook;
   const isOpen = all.some(
     (one) => one.phase === phase && (one.state === 'Running' || one.state === 'Pending'),

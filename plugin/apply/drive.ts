@@ -6,7 +6,7 @@ import { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { ApiError, isForbidden, isUnserved, isAlreadyExists, unless } from '../../kube/transport/errors.ts';
-import { Bell } from '../../runtime/time/bell.ts';
+import { WakeSignal } from '../../runtime/time/wakeSignal.ts';
 import { timerMs } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
 import { interruptible } from '../cli/live.ts';
@@ -31,7 +31,7 @@ const DEFAULT_TIMEOUT_MS = 600_000;
 /** A change that the controller is working on. */
 export interface Run {
   /** Rings when the local controller has news. */
-  bell: Bell;
+  bell: WakeSignal;
   /** Aborts at the timeout, at Ctrl-C, and if the local controller cannot go on. */
   signal: AbortSignal;
   /** Undefined without `--local`. */
@@ -181,7 +181,7 @@ export class Driver {
         if (controller !== undefined) return await this.#locally(controller, { ...work, signal }, change);
         await work.before?.();
         const isUnseen = this.#presences.some(({ is }) => is === 'unseen');
-        return await change({ bell: new Bell(), signal, controller, start: () => undefined, isUnseen });
+        return await change({ bell: new WakeSignal(), signal, controller, start: () => undefined, isUnseen });
       } catch (error) {
         if (interrupted.aborted) io.stderr.write(`Interrupted: ${work.afterwards?.(true) ?? rest}.\n`);
         if (error !== timeout.reason) throw interrupted.aborted ? interrupted.reason : error;
@@ -223,7 +223,7 @@ export class Driver {
       const ruleSets = isDue ? await ruleSetsFor(client, work.releases) : earlier;
 
       const given = { transport, discovery, deletes: work.deletes ?? false, ...scope, ruleSets, known };
-      const bell = new Bell();
+      const bell = new WakeSignal();
       const start: Run['start'] = (releases) =>
         controller.run({ ...given, releases: releases.map(storeKey), check: lock.check }, () => bell.ring());
       try {

@@ -7,7 +7,7 @@ import { dataText } from '../../client/lines/data.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { previewRelease, reportOf } from '../../client/diff/diffRelease.ts';
 import { diffPage } from '../diff/page.ts';
-import { isInDoubt } from '../../client/diff/report.ts';
+import { isUnverified } from '../../client/diff/report.ts';
 import { documents } from '../print/documents.ts';
 import type { Session } from '../../client/session/session.ts';
 import { printable } from '../../client/text/text.ts';
@@ -99,7 +99,7 @@ export async function printDifference(
       const preview = await previewRelease({ session, target }, input, () => undefined);
       const report = reportOf(preview);
       io.stdout.write(textOf(diffPage(report, { now: io.now(), width, paint })));
-      if (isInDoubt(report)) code = 1;
+      if (isUnverified(report)) code = 1;
       if (release.spec.clusterRef !== undefined) return;
       const foreign = await findForeign(preview);
       if (!mayTakeAll(wanted, flags)) await refuseTakeover(preview, foreign, flags);

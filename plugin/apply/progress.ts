@@ -38,7 +38,7 @@ export function frameOf(view: RolloutView, page: Page): string[] {
     ...headline(page, subject, `: ${waves.length === 0 ? '' : `${progressText(waves)}, `}${took}`),
     ...(waits === undefined ? [] : paragraph(page, waits)),
     ...table,
-    ...field(page, 'Rollout', courseText(release, left)),
+    ...field(page, 'Rollout', nextStepText(release, left)),
     ...causes.flatMap(({ text }) => field(page, 'Cause', text, 'bad')),
     ...field(page, 'Try', advice),
   ];
@@ -62,7 +62,7 @@ export function linesOf(view: RolloutView, now: Date): [string, string][] {
     ...(isRunning ? causes : []).map(
       ({ first }, at) => [`cause${at === 0 ? '' : ` ${at + 1}`}`, first] as const,
     ),
-    ['rollout', isRunning ? courseText(release, (until) => `at ${timestamp(new Date(until))}`) : undefined],
+    ['rollout', isRunning ? nextStepText(release, (until) => `at ${timestamp(new Date(until))}`) : undefined],
     ['try', isRunning && isSlow ? advice : undefined],
   ];
   return lines.flatMap(([about, text]) => (text === undefined ? [] : [[about, text]]));
@@ -90,7 +90,7 @@ function waitsText(release: Release): string | undefined {
 }
 
 /** What happens next with the version. @param when says a time */
-function courseText(release: Release, when: (until: number) => string): string | undefined {
+function nextStepText(release: Release, when: (until: number) => string): string | undefined {
   const { rollout, lastHealthy } = release.status ?? {};
   if (rollout === undefined) return undefined;
   const earlier = versionName(release, lastHealthy?.renderRef);

@@ -14,7 +14,7 @@ import { hasSameInput, type Wanted } from './wanted.ts';
 import { isSameSpec, store } from './write.ts';
 import { parseDuration } from '../../api/duration.ts';
 import type { Flags } from '../cli/flags.ts';
-import { lastingDeadline } from './settings.ts';
+import { persistentDeadline } from './settings.ts';
 import { failsCommand, needsForce } from '../../engine/summary/reasons.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
 import { hasRolloutFailed } from '../../engine/objects/verdicts.ts';
@@ -51,7 +51,7 @@ export function triesAgain(
   // Force would stop a migration that has outlasted its timeout.
   if (failed === undefined || hooks.some(({ runsOn }) => runsOn)) return false;
   const isSame = renderRef === undefined ? hasSameInput(release, live) : renderRef === failed.renderRef;
-  const before = deadlineMs === undefined ? lastingDeadline(live) : live.spec.healthAssessment?.deadline;
+  const before = deadlineMs === undefined ? persistentDeadline(live) : live.spec.healthAssessment?.deadline;
   const hasOtherDeadline =
     parseDuration(release.spec.healthAssessment?.deadline ?? '') !== parseDuration(before ?? '');
   return isSame && (retry || wait || hasOtherDeadline);

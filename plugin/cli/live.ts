@@ -80,7 +80,7 @@ export class Live {
 
 /** Keeps the last row of the terminal free, because writing it would scroll. */
 function fitting(lines: readonly string[], rows: number): readonly string[] {
-  const room = Math.max(1, rows - 1);
-  if (lines.length <= room) return lines;
-  return [...lines.slice(0, room - 1), `… ${lines.length - room + 1} more lines`];
+  const freeWidth = Math.max(1, rows - 1);
+  if (lines.length <= freeWidth) return lines;
+  return [...lines.slice(0, freeWidth - 1), `… ${lines.length - freeWidth + 1} more lines`];
 }

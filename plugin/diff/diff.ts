@@ -1,6 +1,6 @@
 import { count } from '../../api/text.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { asTrouble } from '../../client/base/explain.ts';
+import { withErrorExitCode } from '../../client/base/explain.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { type MissingRight, rightText } from '../../client/session/inventory.ts';
 import { withSession } from '../../client/session/session.ts';
@@ -9,10 +9,10 @@ import { printResult } from '../page/print.ts';
 import { diffInput } from './input.ts';
 import { Progress } from './progress.ts';
 import { diffData, diffPage } from './page.ts';
-import { differs, type DiffReport, isInDoubt } from '../../client/diff/report.ts';
+import { differs, type DiffReport, isUnverified } from '../../client/diff/report.ts';
 
 /** `release diff NAME`: shows what a sync would change. Exits with 1 if it would change anything, like kubectl diff, and with 2 after an error. */
-export const releaseDiff: Command = (call) => diff(call).catch(asTrouble);
+export const releaseDiff: Command = (call) => diff(call).catch(withErrorExitCode);
 
 async function diff(invocation: Invocation): Promise<number> {
   const { flags, name = '', io } = invocation;
@@ -23,7 +23,7 @@ async function diff(invocation: Invocation): Promise<number> {
     return await diffRelease(session, input, progress.show).finally(() => progress.end());
   });
   await printResult(invocation, diffData(report), (page) => diffPage(report, page));
-  if (isInDoubt(report)) throw doubt(report);
+  if (isUnverified(report)) throw unverifiedProblem(report);
   return differs(report) ? 1 : 0;
 }
 
@@ -39,7 +39,7 @@ function refuseConflictingFlags({ flags }: Invocation): void {
     throw usageProblem(`--output ${flags.output}`, 'it takes table, json, yaml');
 }
 
-export function doubt({ objects, gaps, missing }: DiffReport): CliProblem {
+export function unverifiedProblem({ objects, gaps, missing }: DiffReport): CliProblem {
   const refused = objects.filter(({ action }) => action === 'refused').length;
   const unknown = objects.filter(({ action }) => action === 'unknown').length;
   const why = [

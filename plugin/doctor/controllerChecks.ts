@@ -48,7 +48,7 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
     return error('there is no controller: nothing applies Releases', ['kubectl convoy install']);
   },
 
-  'pods of the controller': ({ controllers }) => controllers.flatMap((one) => troubleOf(one, 'controller')),
+  'pods of the controller': ({ controllers }) => controllers.flatMap((one) => problemsOf(one, 'controller')),
 
   'pushes can arrive': ({ controllers }) =>
     controllers.flatMap(({ namespace, lacksForPushes = [] }) =>
@@ -163,7 +163,7 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
 };
 
 /** Why the pods of a program do not work. */
-export function troubleOf({ deployment, namespace, pods }: Found, name: string): Finding[] {
+export function problemsOf({ deployment, namespace, pods }: Found, name: string): Finding[] {
   const state = programState(deployment, pods);
   if (state.phase === 'ready') return [];
   if (state.start !== undefined) {

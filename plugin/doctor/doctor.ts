@@ -12,7 +12,7 @@ import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
 import { storedFormatOf } from '../../engine/migrate/crds.ts';
 import { leftDataFindings } from './leftData.ts';
-import { changedDefaults } from '../../engine/migrate/door.ts';
+import { changedDefaults } from '../../engine/migrate/migrate.ts';
 
 const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS, ...SHARING_CHECKS };
 

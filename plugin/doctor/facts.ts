@@ -18,7 +18,7 @@ import { isForbidden, unless, unlessGone } from '../../kube/transport/errors.ts'
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { resourceOf } from '../install/objects.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
-import { webhookTrouble } from '../install/webhookCheck.ts';
+import { webhookError } from '../install/webhookCheck.ts';
 import type { Session } from '../../client/session/session.ts';
 import { type Rule, rulesOf } from './rights.ts';
 import { DASHBOARD_NAME } from '../../api/dashboard.ts';
@@ -58,7 +58,7 @@ export interface Facts {
   /** The certificate of the webhook (PEM). */
   certificate: string | undefined;
   /** Why the API server cannot ask the webhook. */
-  webhookTrouble: string | undefined;
+  webhookError: string | undefined;
   releases: Release[];
   /** The namespaces of the installations that are kept in Git. */
   inGit: string[];
@@ -164,10 +164,10 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     leases: leases.filter(({ metadata }) => metadata.name.startsWith('convoy-controller')),
     configurations,
     certificate,
-    webhookTrouble:
+    webhookError:
       namespace === undefined || configurations.size === 0
         ? undefined
-        : await tolerant('admission', webhookTrouble(client, namespace)),
+        : await tolerant('admission', webhookError(client, namespace)),
     releases,
     inGit: records.flatMap(({ git, settings }) => (git === undefined ? [] : settings.namespace)),
     clusters,

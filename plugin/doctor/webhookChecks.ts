@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { isTrusted } from '../install/webhookCheck.ts';
-import { rightsFindings, troubleOf } from './controllerChecks.ts';
+import { rightsFindings, problemsOf } from './controllerChecks.ts';
 import { type Check, error, UPGRADE } from './finding.ts';
 import { DEFAULT_WEBHOOK_PORT } from '../../engine/installation/installation.ts';
 
@@ -11,7 +11,7 @@ export const WEBHOOK_CHECKS: Readonly<Record<string, Check>> = {
     return error('there is no webhook: invalid Releases are not rejected', [UPGRADE]);
   },
 
-  'pods of the webhook': ({ webhooks }) => webhooks.flatMap((one) => troubleOf(one, 'webhook')),
+  'pods of the webhook': ({ webhooks }) => webhooks.flatMap((one) => problemsOf(one, 'webhook')),
 
   'webhook is registered': ({ wanted, configurations, webhooks, unread }) => {
     if (webhooks.length === 0 || unread.some((what) => what.endsWith('WebhookConfiguration'))) return [];
@@ -55,8 +55,8 @@ export const WEBHOOK_CHECKS: Readonly<Record<string, Check>> = {
     return error(`the certificate of the webhook expired on ${end.toISOString().slice(0, 10)}`, fix);
   },
 
-  'webhook answers': ({ webhookTrouble, webhooks }) => {
-    if (webhookTrouble === undefined || webhooks.length === 0) return [];
+  'webhook answers': ({ webhookError, webhooks }) => {
+    if (webhookError === undefined || webhooks.length === 0) return [];
     const { namespace = '', args = [] } = webhooks[0] ?? {};
     const port = /--listen[= ]\S*:(\d+)/.exec(args.join(' '))?.[1] ?? DEFAULT_WEBHOOK_PORT;
     return error(
@@ -65,7 +65,7 @@ export const WEBHOOK_CHECKS: Readonly<Record<string, Check>> = {
         `kubectl -n ${namespace} logs deployment/convoy-webhook`,
         `Let the API server reach port ${port} of its pods: check firewalls and NetworkPolicies.`,
       ],
-      webhookTrouble,
+      webhookError,
     );
   },
 

@@ -1,5 +1,5 @@
 import type { Command, Invocation } from '../cli/command.ts';
-import { asTrouble } from '../../client/base/explain.ts';
+import { withErrorExitCode } from '../../client/base/explain.ts';
 import { warnTo } from '../cli/io.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { outputOf } from '../cli/printObjects.ts';
@@ -25,7 +25,7 @@ export const releaseHistory: Command = orOnlyRelease(async (invocation) => {
   }
   if (word === 'diff' && first !== undefined && second !== undefined && more.length === 0) {
     const { diffRenders } = await import('./renders.ts');
-    return await diffRenders(invocation, first, second).catch(asTrouble);
+    return await diffRenders(invocation, first, second).catch(withErrorExitCode);
   }
   const { name = '', words } = invocation;
   throw usageProblem(

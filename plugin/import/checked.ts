@@ -9,7 +9,7 @@ import { withChildren } from '../../engine/import/children.ts';
 import { discoveringPlugins } from '../../engine/import/discovery.ts';
 import type { Finding } from '../../engine/import/fields.ts';
 import { importAll } from '../../engine/import/importAll.ts';
-import type { Foreign, Imported, Surroundings } from '../../engine/import/imported.ts';
+import type { Foreign, Imported, ImportContext } from '../../engine/import/imported.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import type { Invocation } from '../cli/command.ts';
 import type { Checkouts } from './checkouts.ts';
@@ -27,7 +27,7 @@ type Io = Invocation['io'];
 
 /** @returns also the input with the objects that renders have added, and all objects of the other tool in these renders */
 export async function importChecked(
-  around: Surroundings,
+  around: ImportContext,
   { checkouts, io }: { checkouts: Checkouts; io: Io },
 ): Promise<{ checked: Imported[]; input: readonly Foreign[]; defined: Foreign[] }> {
   const setting = { checkouts, env: io.env, plugins: discoveringPlugins(around.all) };

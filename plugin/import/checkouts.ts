@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Foreign, Surroundings } from '../../engine/import/imported.ts';
+import type { Foreign, ImportContext } from '../../engine/import/imported.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
 import { safePath } from '../../engine/source/files.ts';
 import { parseGitUrl, withColon } from '../../engine/source/gitUrl.ts';
@@ -53,7 +53,7 @@ export class Checkouts {
     return own.length === 0 || own.includes(wanted) ? root : undefined;
   }
 
-  readonly typeAt: Surroundings['typeAt'] = (from, path, url) => {
+  readonly typeAt: ImportContext['typeAt'] = (from, path, url) => {
     const root = this.rootOf(from, path, url);
     if (root === undefined) return undefined;
     const has = (name: string): boolean => isA('file', join(root, path, name));

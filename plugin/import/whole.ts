@@ -37,7 +37,7 @@ export async function rootsOf(written: readonly Foreign[], places: Places): Prom
     for (const built of objects.filter((object) => isApplication('Flux', keyOf(object)))) {
       const namesakes = byName.get(nameOf(built)) ?? [];
       for (const one of namesakes) if (one !== parent && mayBePatch(one.object)) applied.add(one);
-      if (!hasOneCluster && problem === undefined) doubtChanged(namesakes, built, place);
+      if (!hasOneCluster && problem === undefined) markChangedAsUnverified(namesakes, built, place);
     }
   }
   return [...places].flatMap(([one, place]) => (hasOneCluster && place && !applied.has(one) ? one : []));
@@ -55,7 +55,11 @@ export function nameOf({ kind, metadata }: KubeObject): string {
   return `${kind}/${metadata.name}`;
 }
 
-function doubtChanged(namesakes: readonly Foreign[], built: KubeObject, { root, at }: CheckoutPath): void {
+function markChangedAsUnverified(
+  namesakes: readonly Foreign[],
+  built: KubeObject,
+  { root, at }: CheckoutPath,
+): void {
   const isSame = ({ object: { metadata, spec } }: Foreign): boolean =>
     (built.metadata.namespace ?? metadata.namespace) === metadata.namespace &&
     isDeepStrictEqual(built['spec'], spec);

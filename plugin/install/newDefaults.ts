@@ -2,7 +2,7 @@
 import type { Release } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { textOf } from '../../client/lines/text.ts';
-import { changedDefaults } from '../../engine/migrate/door.ts';
+import { changedDefaults } from '../../engine/migrate/migrate.ts';
 import type { Invocation } from '../cli/command.ts';
 import { answersYes, isAttended } from '../cli/io.ts';
 

@@ -3,7 +3,7 @@ import { describe, keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { editBeforeUpgrade } from '../../engine/migrate/door.ts';
+import { editBeforeUpgrade } from '../../engine/migrate/migrate.ts';
 import { valueAt } from '../../engine/objects/pointer.ts';
 import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';

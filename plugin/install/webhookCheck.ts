@@ -25,7 +25,7 @@ export function isTrusted(configuration: KubeObject): boolean {
  * Checks that the webhook rejects an invalid Release. Nothing is created.
  * @returns undefined if it does, else what happened instead
  */
-export async function webhookTrouble(client: KubeClient, namespace: string): Promise<string | undefined> {
+export async function webhookError(client: KubeClient, namespace: string): Promise<string | undefined> {
   try {
     await client.create(RESOURCES.Release, invalidRelease(namespace), { dryRun: true });
     return 'the API server does not ask it: an invalid Release was accepted';
@@ -43,7 +43,7 @@ export async function checkWebhook(
   let trouble: string | undefined;
   // API servers learn about a new configuration a moment later, and nothing reports when.
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    trouble = await webhookTrouble(client, namespace);
+    trouble = await webhookError(client, namespace);
     if (trouble === undefined) return;
     await delay(FIRST_PAUSE_MS * 2 ** attempt);
   }

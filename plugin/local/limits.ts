@@ -19,7 +19,7 @@ interface Reader {
  * @param change `company`: the Releases of the command, which are assessed anyway; `renderRef`: the render that it would apply
  * @throws CliProblem if a new render depends on a Release that is no longer healthy
  */
-export async function refuseUnwellDependency(
+export async function refuseUnhealthyDependency(
   reader: Reader,
   release: Release,
   change: { company: readonly Release[]; renderRef?: string | undefined },

@@ -112,11 +112,11 @@ function shrink(columns: Laid[], excess: number): Laid[] {
 
 /** Cuts the lines at the edge of the terminal if no column can shrink or be dropped. */
 function cutLast(columns: Laid[], width: number): Laid[] {
-  let room = width;
+  let freeWidth = width;
   return columns.flatMap((column) => {
-    if (room <= 0) return [];
-    const taken = Math.min(column.width, room);
-    room -= taken + GAP;
+    if (freeWidth <= 0) return [];
+    const taken = Math.min(column.width, freeWidth);
+    freeWidth -= taken + GAP;
     return [{ ...column, width: taken }];
   });
 }

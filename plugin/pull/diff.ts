@@ -12,10 +12,10 @@ import { readObjects } from '../offline/readFiles.ts';
 import { joinSections } from '../../client/lines/page.ts';
 import { markdownOf } from './markdown.ts';
 import { blocksOf, summaryOf } from './page.ts';
-import { explain, asTrouble } from '../../client/base/explain.ts';
+import { explain, withErrorExitCode } from '../../client/base/explain.ts';
 
 /** `diff --base REF`. Exit code 0: no changes, 1: changes, 2: it cannot find out. */
-export const diffOfCommits: Command = (call) => diff(call).catch(asTrouble);
+export const diffOfCommits: Command = (call) => diff(call).catch(withErrorExitCode);
 
 async function diff(call: Invocation): Promise<number> {
   const { flags, io } = call;

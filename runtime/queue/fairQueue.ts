@@ -24,7 +24,7 @@ class Fifo {
 }
 
 /** The first key of a group. */
-export interface Turn {
+export interface QueueHead {
   group: string;
   key: string;
 }
@@ -57,7 +57,7 @@ export class FairQueue {
   }
 
   /** The next key that `mayStart`, in the order of the turns; undefined if there is none. */
-  next(mayStart: (turn: Turn) => boolean): Turn | undefined {
+  next(mayStart: (head: QueueHead) => boolean): QueueHead | undefined {
     for (const [group, { first: key }] of this.#groups) {
       if (key !== undefined && mayStart({ group, key })) return { group, key };
     }

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { backoffDelay, type BackoffLimits } from '../time/backoff.ts';
 import { type Clock, type Random, systemClock } from '../time/clock.ts';
 import { DelayQueue } from './delayQueue.ts';
-import { FairQueue, type Turn } from './fairQueue.ts';
+import { FairQueue, type QueueHead } from './fairQueue.ts';
 import { Places } from './places.ts';
 
 /** Callbacks for metrics. They must not throw. */
@@ -167,7 +167,7 @@ export class WorkQueue {
   }
 
   /** Returns the next key for which there is a place: first one whose group has less than its share. */
-  #next({ places, weightOf, signal }: Run): Turn | undefined {
+  #next({ places, weightOf, signal }: Run): QueueHead | undefined {
     if (signal.aborted) return undefined;
     return (
       this.#ready.next(({ group, key }) => places.hasOwn(group, weightOf(key))) ??
@@ -175,7 +175,7 @@ export class WorkQueue {
     );
   }
 
-  async #work(run: Run, { group, key }: Turn): Promise<void> {
+  async #work(run: Run, { group, key }: QueueHead): Promise<void> {
     const weight = run.weightOf(key);
     run.atWork += 1;
     run.places.take(group, weight);

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { FairTurns, type WorkOf } from '../queue/fairTurns.ts';
+import { FairSemaphore, type WorkOf } from '../queue/fairSemaphore.ts';
 import type { MemoryGuard } from './memoryGuard.ts';
 import { Sandbox, type SandboxLimits } from './sandbox.ts';
 import { within, NEVER } from '../time/clock.ts';
@@ -30,7 +30,7 @@ const WARM_MS = 2_000;
  */
 export class Sandboxes<Job, Result> {
   readonly #options: SandboxesOptions;
-  readonly #turns: FairTurns;
+  readonly #semaphore: FairSemaphore;
   /** Processes with a job, and its group. */
   readonly #busy = new Map<Sandbox, string>();
   /** Processes without a job, and the timer that ends each. */
@@ -45,12 +45,12 @@ export class Sandboxes<Job, Result> {
 
   constructor(options: SandboxesOptions) {
     this.#options = options;
-    this.#turns = new FairTurns(options.places, true);
+    this.#semaphore = new FairSemaphore(options.places, true);
   }
 
   /** @throws SandboxEnded; the reason of the signal; an Error with what the job threw */
   async run(job: Job, of: WorkOf): Promise<Result> {
-    return await this.#turns.run(of, async () => {
+    return await this.#semaphore.run(of, async () => {
       const sandbox = await this.#take(of.group);
       try {
         const work = sandbox.run<Result>(job, of.signal ?? NEVER);

@@ -37,7 +37,7 @@ export async function answered(
   const answers = new Map<string, string>();
   const startedMs = performance.now();
   let secrets: string[] = [];
-  let room = MAX_ANSWERS;
+  let budget = MAX_ANSWERS;
   let { running } = step;
   let fixed = {};
   for (let count = 0; ; count++) {
@@ -60,13 +60,13 @@ export async function answered(
         'look up one list instead of each object, and use no random name',
       );
     const found = await answer(cluster, outcome.question, {
-      room,
+      budget,
       isBlind,
       asHelm: (object) => asIfOfHelm(object, release, step.work.input),
     });
     hide(found.secrets);
     secrets = secrets.concat(found.secrets);
-    room -= found.text.length;
+    budget -= found.text.length;
     answers.set(outcome.question.key, found.text);
   }
 }

@@ -17,7 +17,7 @@ import {
   subchartFolder,
 } from '../../engine/chart/dependencies.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
-import { sourceRoom } from '../read/archive.ts';
+import { sourceBudget } from '../read/archive.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
 import { filesOfChart, refuseUnreadData, withoutIgnored, withoutIgnoring } from './whole.ts';
@@ -228,7 +228,7 @@ const MAX_DEPTH = 5;
 
 /** Unpacks the archives that `helm dependency build` writes, so that their calls of `lookup` are answered, too. */
 async function withSubcharts(files: readonly SourceFile[], folder: string): Promise<readonly SourceFile[]> {
-  const room = sourceRoom();
+  const budget = sourceBudget();
   // helm skips a name that begins with `_` or a dot.
   const isPacked = ({ path }: SourceFile): boolean =>
     isArchive(path) && partOfChart(path, folder) === 'dependency' && !/^[_.]/.test(posix.basename(path));
@@ -243,7 +243,7 @@ async function withSubcharts(files: readonly SourceFile[], folder: string): Prom
         label: path,
         content: typeof content === 'string' ? Buffer.from(content) : content,
       };
-      all = withSubchart(all, posix.dirname(path), await filesOf({ files: [], archives: [archive] }, room));
+      all = withSubchart(all, posix.dirname(path), await filesOf({ files: [], archives: [archive] }, budget));
     }
   }
   // helm would unpack it, with a schema that nobody has looked at.

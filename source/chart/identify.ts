@@ -1,6 +1,6 @@
 // The first step of a chart: its digest, and what its templates depend on. With these, the caller decides whether a stored output still holds.
 import { isRecorded, readRecord, renderedRevision } from '../../engine/chart/helmRecord.ts';
-import { soughtIn } from '../../engine/chart/running.ts';
+import { queriesIn } from '../../engine/chart/running.ts';
 import { kindsLookedUp } from '../../engine/chart/lookups.ts';
 import type { Decryption } from '../sops/decryption.ts';
 import { chartIn, type Chart } from './files.ts';
@@ -47,6 +47,6 @@ export function compareWithRecord(
     record.status === 'deployed' &&
     recorded !== undefined &&
     isRecorded(recorded, files, { folder, ...input });
-  const sought = soughtIn([{ path: '', text: recorded?.manifest ?? '' }], input.namespace);
-  return { isSame, revision: renderedRevision(record, recorded), sought };
+  const queries = queriesIn([{ path: '', text: recorded?.manifest ?? '' }], input.namespace);
+  return { isSame, revision: renderedRevision(record, recorded), queries };
 }

@@ -18,18 +18,18 @@ const BLOCK_BYTES = 512;
 const CHUNK_BYTES = 256 * 1024;
 
 /** Remaining capacity, which is shared by all archives of a source. */
-export interface SourceRoom {
+export interface SourceBudget {
   bytes: number;
   files: number;
 }
 
 /** Returns the full capacity of a source. */
-export function sourceRoom(): SourceRoom {
+export function sourceBudget(): SourceBudget {
   return { bytes: MAX_BYTES, files: MAX_FILES };
 }
 
 /** What is passed over in an archive of which only parts are read. */
-export function passingRoom(): SourceRoom {
+export function skippingBudget(): SourceBudget {
   return { bytes: 1024 * 1024 * 1024, files: 500_000 };
 }
 
@@ -62,13 +62,13 @@ export interface UnpackOptions {
 /**
  * Unpacks an archive in memory.
  * @param chunks its content
- * @param room remaining capacity, which is reduced by the size of the archive
+ * @param budget remaining capacity, which is reduced by the size of the archive
  * @throws SourceError if the archive is invalid or too large, or contains paths or links that leave it
  */
 export async function unpack(
   archive: SourceArchive,
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  room: SourceRoom,
+  budget: SourceBudget,
   { isPlain = false, isWanted }: UnpackOptions = {},
 ): Promise<Listing> {
   const { folder, label } = archive;
@@ -76,7 +76,7 @@ export async function unpack(
     new SourceError(`${label}: ${what}`, { cause });
   const contents = new Map<string, Uint8Array>();
   const listing = emptyListing(archive);
-  const all = isWanted === undefined ? room : passingRoom();
+  const all = isWanted === undefined ? budget : skippingBudget();
   /** @returns the memory for the content of the entry, if that is read */
   const list = (entry: EntryData): Uint8Array | undefined => {
     const parts = entry.path.split('/').filter((part) => part !== '' && part !== '.');
@@ -84,12 +84,12 @@ export async function unpack(
     // The links of a submodule may lead into the repository around it.
     const ofEntry = entryProblem(entry, archive.submodules === undefined ? '' : folder);
     const isRead = isWanted === undefined || (ofEntry === undefined && isWanted(path, entry.size));
-    for (const counted of new Set(isRead ? [room, all] : [all])) {
+    for (const counted of new Set(isRead ? [budget, all] : [all])) {
       counted.bytes -= entry.size;
       if (entry.type !== 'Directory') counted.files--;
     }
     const found =
-      (isRead || isOutside(entry.path) ? ofEntry : undefined) ?? limitProblem(room) ?? limitProblem(all);
+      (isRead || isOutside(entry.path) ? ofEntry : undefined) ?? limitProblem(budget) ?? limitProblem(all);
     if (found !== undefined) throw errorOf(found);
     const isLink = entry.type === 'SymbolicLink';
     if (ofEntry !== undefined)
@@ -162,7 +162,7 @@ function unreadable(error: unknown): string {
 
 export const TOO_LARGE = `it unpacks to more than ${MAX_BYTES >> 20} MiB: remove files that the Release does not need`;
 
-export function limitProblem({ bytes, files }: SourceRoom): string | undefined {
+export function limitProblem({ bytes, files }: SourceBudget): string | undefined {
   if (bytes < 0) return TOO_LARGE;
   if (files < 0)
     return `it contains more than ${MAX_FILES} files: remove those that the Release does not need`;

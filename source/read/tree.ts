@@ -5,7 +5,7 @@ import { withRealReferences } from '../../engine/render/linkedKustomization.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { type Gap, refusePointers } from '../../engine/source/gaps.ts';
 import { pathsBelow, relativePath, withFoldersAbove } from '../../engine/source/paths.ts';
-import { type Listing, passingRoom, sourceRoom } from './archive.ts';
+import { type Listing, skippingBudget, sourceBudget } from './archive.ts';
 import { type Linked, MAX_HOPS } from './links.ts';
 import { layoutOf, listingOf, unpacked } from './unpack.ts';
 
@@ -136,7 +136,7 @@ function throughRoots(storage: Storage, roots: Linked['roots']): Storage {
     },
     load: async (paths) => {
       for (const path of paths) if (direct(path) !== path) indirect.add(path);
-      if (indirect.size > sourceRoom().files && paths.some((path) => indirect.has(path)))
+      if (indirect.size > sourceBudget().files && paths.some((path) => indirect.has(path)))
         throw new SourceError('too many files are read through links to the root: use their own paths');
       const read = Map.groupBy(await storage.load([...new Set(paths.map(direct))]), ({ path }) => path);
       return paths.flatMap((path) => read.get(direct(path))?.map((file) => ({ ...file, path })) ?? []);
@@ -146,19 +146,19 @@ function throughRoots(storage: Storage, roots: Linked['roots']): Storage {
 
 /** Reads the archives again for each call. Kustomizations, which name the other files, come with the first pass, as far as there is room. */
 async function largeTree({ files, archives }: Files): Promise<SourceTree> {
-  const room = sourceRoom();
+  const budget = sourceBudget();
   const listings: Listing[] = [];
-  const ahead = { bytes: room.bytes / 2, files: room.files / 2 };
+  const ahead = { bytes: budget.bytes / 2, files: budget.files / 2 };
   const isFirst = (path: string, bytes: number): boolean =>
     /(?:^|\/)\.gitmodules$/.test(path) ||
     ((isKustomizationFile(path) || /(?:^|\/)\.(?:sourceignore|argocd-source.*)$/.test(path)) &&
       --ahead.files >= 0 &&
       (ahead.bytes -= bytes) >= 0);
-  for (const archive of archives) listings.push(await listingOf(archive, isFirst, sourceRoom()));
+  for (const archive of archives) listings.push(await listingOf(archive, isFirst, sourceBudget()));
   const known = new Map(
     [...files, ...listings.flatMap((one) => one.files)].map((file) => [file.path, file.content]),
   );
-  const { files: linked, ...layout } = layoutOf(listings, passingRoom());
+  const { files: linked, ...layout } = layoutOf(listings, skippingBudget());
   const own = [...files.map(({ path }) => path), ...listings.flatMap(({ paths }) => [...paths])];
   const stored = new Map([...own.map((path) => [path, path] as const), ...linked]);
   return treeWith(stored, layout, async (paths) => {
@@ -166,7 +166,7 @@ async function largeTree({ files, archives }: Files): Promise<SourceTree> {
       paths.flatMap((path) => stored.get(path) ?? []).filter((path) => !known.has(path)),
     );
     for (const { archive } of listings.filter((one) => [...lacking].some((path) => one.paths.has(path))))
-      for (const { path, content } of (await listingOf(archive, (one) => lacking.has(one), room)).files)
+      for (const { path, content } of (await listingOf(archive, (one) => lacking.has(one), budget)).files)
         known.set(path, content);
     return paths.flatMap((path) => {
       const content = known.get(stored.get(path) ?? '');

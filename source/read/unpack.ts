@@ -6,8 +6,8 @@ import {
   limitProblem,
   type Listing,
   MAX_BYTES,
-  type SourceRoom,
-  sourceRoom,
+  type SourceBudget,
+  sourceBudget,
   TOO_LARGE,
   unpack,
   type UnpackOptions,
@@ -30,18 +30,18 @@ import { manifestText } from '../../engine/source/encoding.ts';
 
 /**
  * The files of a source, with those in its archives. A link is replaced with the file or folder that it leads to.
- * @param room limits for the archives
+ * @param budget limits for the archives
  * @throws SourceError if an archive is rejected
  */
 export async function unpacked(
   { files, archives }: { files: readonly SourceFile[]; archives: readonly SourceArchive[] },
-  room = sourceRoom(),
+  budget = sourceBudget(),
 ): Promise<Omit<Linked, 'files'> & { files: SourceFile[] }> {
   const listings: Listing[] = [];
-  for (const archive of archives) listings.push(await listingOf(archive, undefined, room));
+  for (const archive of archives) listings.push(await listingOf(archive, undefined, budget));
   const stored = listings.flatMap((listing) => listing.files);
   const contents = new Map(stored.map(({ path, content }) => [path, content]));
-  const { files: linked, ...layout } = layoutOf(listings, room);
+  const { files: linked, ...layout } = layoutOf(listings, budget);
   const copies = Array.from(linked, ([path, at]) => ({ path, content: contents.get(at) ?? '' }));
   return { files: [...files, ...stored, ...copies], ...layout };
 }
@@ -49,15 +49,15 @@ export async function unpacked(
 /** Like `unpacked`, for a source that is used as a whole. @throws SourceError, RenderError */
 export async function filesOf(
   source: Parameters<typeof unpacked>[0],
-  room = sourceRoom(),
+  budget = sourceBudget(),
 ): Promise<SourceFile[]> {
-  const { files, gaps } = await unpacked(source, room);
+  const { files, gaps } = await unpacked(source, budget);
   if (gaps[0] !== undefined) throw gaps[0].error();
   return files;
 }
 
 /** Where the files behind links are stored, and what the archives lack. A link may lead into a submodule. @throws SourceError */
-export function layoutOf(listings: readonly Listing[], room: SourceRoom): Linked {
+export function layoutOf(listings: readonly Listing[], budget: SourceBudget): Linked {
   const gaps = listings.flatMap((listing) => [...listing.refused, ...submodulesOf(listing)]);
   const entries = {
     files: new Set(listings.flatMap(({ paths }) => [...paths])),
@@ -66,8 +66,8 @@ export function layoutOf(listings: readonly Listing[], room: SourceRoom): Linked
     gaps: new Map(gaps.map((gap) => [gap.path, gap])),
   };
   const linked = followLinks(entries, () => {
-    if (--room.files < 0)
-      throw new SourceError(`${listings[0]?.archive.label ?? ''}: ${limitProblem(room) ?? ''}`);
+    if (--budget.files < 0)
+      throw new SourceError(`${listings[0]?.archive.label ?? ''}: ${limitProblem(budget) ?? ''}`);
   });
   return { ...linked, gaps: [...gaps, ...linked.gaps] };
 }
@@ -88,7 +88,7 @@ function submodulesOf({ archive, files, paths, folders, links }: Listing): Gap[]
 export async function listingOf(
   archive: SourceArchive,
   isWanted: UnpackOptions['isWanted'],
-  room: SourceRoom,
+  budget: SourceBudget,
 ): Promise<Listing> {
   const { folder, label, content, name } = archive;
   const format = await formatOf(content);
@@ -103,7 +103,7 @@ export async function listingOf(
     const path = folder + (isManifest ? asManifest(name) : name);
     return { ...emptyListing(archive), files: [{ path, content: whole }], paths: new Set([path]) };
   }
-  return await unpack(archive, chunksOf(content), room, {
+  return await unpack(archive, chunksOf(content), budget, {
     isPlain: format === 'tar',
     ...(isWanted && { isWanted }),
   });

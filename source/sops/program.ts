@@ -17,7 +17,7 @@ const LIMITS: ProgramLimits = {
   fileMiB: 64,
   outputBytes: 1024 * 1024,
 };
-const inTurn = pLimit(8);
+const limited = pLimit(8);
 
 /** @returns the data key in base64 @throws ProgramFailed */
 export async function runSops(
@@ -40,7 +40,7 @@ export async function runSops(
       Object.entries(written).map(([name, content]) => writeFile(join(cwd, name), content, { mode: 0o600 })),
     );
     const args = ['--config', 'rules.yaml', 'updatekeys', '--yes', 'key.json'];
-    await inTurn(() => runProgram({ file, args, cwd, env: { HOME: cwd, ...env }, limits: LIMITS }, NEVER));
+    await limited(() => runProgram({ file, args, cwd, env: { HOME: cwd, ...env }, limits: LIMITS }, NEVER));
     const wrapped = valueAt(JSON.parse(await readFile(join(cwd, 'key.json'), 'utf8')), '/sops/age/0/enc');
     const decrypter = new Decrypter();
     decrypter.addIdentity(identity);

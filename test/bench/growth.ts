@@ -21,7 +21,7 @@ const COMMAND: Worker = { agent: /^kubectl-convoy/, pids: [] };
 const ONLY = process.env['BENCH_ONLY']?.split(',');
 
 /** The steps of one shape at one size, in a namespace and a Git repository of their own. */
-class Trial {
+class CrashCheck {
   readonly costs = new Map<string, Cost>();
   readonly installation: Installation;
   readonly namespace: string;
@@ -62,7 +62,7 @@ class Trial {
   }
 }
 
-async function ofRelease(trial: Trial, shape: Shape, size: number): Promise<void> {
+async function ofRelease(trial: CrashCheck, shape: Shape, size: number): Promise<void> {
   const { installation, namespace, folder } = trial;
   const { cluster, pids } = installation;
   const commit = async (items: number, version: number): Promise<string> => {
@@ -125,7 +125,7 @@ async function ofRelease(trial: Trial, shape: Shape, size: number): Promise<void
   await trial.byController('deletion', () => trial.command('delete app --yes'));
 }
 
-async function ofSet(trial: Trial, members: number): Promise<void> {
+async function ofSet(trial: CrashCheck, members: number): Promise<void> {
   const { api } = trial.installation.cluster;
   const path = (plural: string): string => `/apis/${API_VERSION}/namespaces/${trial.namespace}/${plural}`;
   const reached = (plural: string, part: string): Promise<unknown> =>
@@ -173,14 +173,14 @@ await bench(async () => {
     const runs = [
       ...Object.entries(SHAPES).map(([name, shape]) => ({
         name,
-        steps: (trial: Trial, times: number) => ofRelease(trial, shape, shape.size * times),
+        steps: (trial: CrashCheck, times: number) => ofRelease(trial, shape, shape.size * times),
       })),
-      { name: 'set', steps: (trial: Trial, times: number) => ofSet(trial, MEMBERS * times) },
+      { name: 'set', steps: (trial: CrashCheck, times: number) => ofSet(trial, MEMBERS * times) },
     ].filter(({ name }) => ONLY?.includes(name) ?? true);
     const growths: { of: string; growth: number }[] = [];
     for (const { name, steps } of runs) {
-      const costsAt = async (times: number): Promise<Trial['costs']> => {
-        const trial = new Trial(installation, await createNamespace(installation.cluster.api, name));
+      const costsAt = async (times: number): Promise<CrashCheck['costs']> => {
+        const trial = new CrashCheck(installation, await createNamespace(installation.cluster.api, name));
         await Promise.all([installation.grant(trial.namespace), mkdir(trial.folder)]);
         await steps(trial, times);
         return trial.costs;

@@ -56,12 +56,14 @@ test.for(chartsIn(process.env['CONVOY_TEST_CHARTS'] ?? ''))('$name agrees with h
   }
 
   const caller = callerAmong(objects);
-  const obstacle = caller === undefined ? await helm.install() : `its ${caller.kind} would be called`;
-  if (obstacle !== undefined) {
-    console.log(`${chart.name} is only rendered: ${obstacle.slice(0, 200)}`);
+  const blocker = caller === undefined ? await helm.install() : `its ${caller.kind} would be called`;
+  if (blocker !== undefined) {
+    console.log(`${chart.name} is only rendered: ${blocker.slice(0, 200)}`);
     return;
   }
-  const live = async () => [...(await liveObjects(cluster, namespace, objects.filter(isLasting))).values()];
+  const live = async () => [
+    ...(await liveObjects(cluster, namespace, objects.filter(isPersistent))).values(),
+  ];
   const installed = await live();
   await helm.uninstall();
   const left = await live();
@@ -157,7 +159,7 @@ function isInInstall(object: KubeObject, compatibility: readonly string[]): bool
 }
 
 /** Whether it is not a matter of time if the object exists. */
-function isLasting({ spec }: KubeObject): boolean {
+function isPersistent({ spec }: KubeObject): boolean {
   return (spec as { ttlSecondsAfterFinished?: number } | undefined)?.ttlSecondsAfterFinished === undefined;
 }
 

@@ -6,7 +6,7 @@ import {
   CLUSTER_CONSEQUENCES,
   CONSEQUENCES,
   RULE_SET_CONSEQUENCES,
-  type TroubleReason,
+  type ProblemReason,
 } from '../../engine/summary/consequences.ts';
 import { remedyFor, RULE_SET_REMEDIES } from '../../engine/summary/remedies.ts';
 import { listedStateOf, STATES, type StateName } from '../../engine/summary/listedState.ts';
@@ -23,10 +23,10 @@ const EXAMPLE = {
     { ...hook, state: 'Failed' },
   ],
 } as unknown as Parameters<typeof remedyFor>[1];
-const REASONS = Object.keys(CONSEQUENCES) as TroubleReason[];
+const REASONS = Object.keys(CONSEQUENCES) as ProblemReason[];
 
 /** Failures after which a Release in manual mode usually does not continue by itself. */
-const ENDS_REQUEST: ReadonlySet<TroubleReason> = new Set([
+const ENDS_REQUEST: ReadonlySet<ProblemReason> = new Set([
   'WaveFailed',
   'RolloutFailed',
   'DryRunFailed',
@@ -38,7 +38,7 @@ const IN_MANUAL_MODE =
   ' In [manual mode](../reference/rollout.md#manual-mode), the sync may first need another request; `release why` says so.';
 
 /** What does not fit into a terminal. */
-const MORE: Readonly<Partial<Record<TroubleReason, string>>> = {
+const MORE: Readonly<Partial<Record<ProblemReason, string>>> = {
   Retrying: `The API server is busy, a webhook does not answer, a quota is used up, or a Namespace is being deleted.
 No \`syncFailed\` hook starts.`,
   OwnershipConflict: `The annotation \`convoy.kumodo.io/adoption-policy: Always\` takes the object from the other Release, which then stops. With
@@ -182,7 +182,7 @@ export function onCallPages(): [path: string, text: string][] {
 }
 
 function overview(): string {
-  const byState = Map.groupBy(OF_RELEASES, ({ reason }) => stateOf(reason as TroubleReason));
+  const byState = Map.groupBy(OF_RELEASES, ({ reason }) => stateOf(reason as ProblemReason));
   const order = (Object.keys(STATES) as StateName[]).filter((state) => byState.has(state));
   const sections = order.map((state) => `## ${STATES[state].word}\n\n${tableOf(byState.get(state) ?? [])}`);
   return `${HEADER}# A Release is not ready
@@ -215,7 +215,7 @@ function tableOf(reasons: readonly Reason[]): string {
   return `| reason | what it means |\n|---|---|\n${rows.join('\n')}\n`;
 }
 
-function stateOf(reason: TroubleReason): StateName {
+function stateOf(reason: ProblemReason): StateName {
   const release = {
     apiVersion: API_VERSION,
     kind: 'Release' as const,

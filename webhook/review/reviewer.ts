@@ -115,7 +115,7 @@ function notReviewed(
     fieldManager: undefined,
     isDryRun: false,
     review: undefined,
-    obstacle: group === GROUP ? { allowed: false, ...refusal } : ALLOWED,
+    blocker: group === GROUP ? { allowed: false, ...refusal } : ALLOWED,
   };
 }
 

@@ -14,7 +14,7 @@ export class UnsupportedBody extends Error {
 }
 
 const readAll: RequestHandler = express.raw({ limit: MAX_BODY_BYTES, inflate: false, type: () => true });
-const turns = pLimit(AT_ONCE);
+const semaphore = pLimit(AT_ONCE);
 
 /** Reads the body as bytes: it is parsed where it cannot do harm (webhook/review/reviewer.ts). */
 export const readBody = [
@@ -25,7 +25,7 @@ export const readBody = [
   },
   (request: Request, response: Response, next: NextFunction): void => {
     if (Number(request.headers['content-length'] ?? Infinity) <= LARGE) readAll(request, response, next);
-    else void turns(() => readLarge(request, response, next));
+    else void semaphore(() => readLarge(request, response, next));
   },
 ];
 

@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { READY_MEANINGS } from '../../../api/conditions.ts';
-import { CONSEQUENCES, isTrouble } from '../../../engine/summary/consequences.ts';
+import { CONSEQUENCES, isProblem } from '../../../engine/summary/consequences.ts';
 import { remedyFor } from '../../../engine/summary/remedies.ts';
 import type { ActionResult, Facts, Offer, Preview, ReleasePage } from '../protocol.ts';
 import { commandText, type UserAction } from '../userAction.ts';
@@ -240,7 +240,7 @@ function diffLine(line: string, index: number) {
 export function ReasonDialog({ page, close }: { page: ReleasePage; close: () => void }) {
   const { reason, namespace, name, place } = page.row;
   const cluster = place?.cluster ?? '';
-  if (reason === undefined || !isTrouble(reason)) return null;
+  if (reason === undefined || !isProblem(reason)) return null;
   return (
     <Dialog title={reason} close={close}>
       <p>It means: {READY_MEANINGS[reason].meaning}.</p>

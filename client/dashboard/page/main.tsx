@@ -3,7 +3,7 @@ import { render } from 'preact';
 import { useEffect, useErrorBoundary } from 'preact/hooks';
 import { firstLines } from '../../../api/text.ts';
 import { STATES } from '../../../engine/summary/listedState.ts';
-import type { Trouble } from '../protocol.ts';
+import type { PageError } from '../protocol.ts';
 import { Fleet } from './fleet.tsx';
 import { Help, listenToKeys } from './keys.tsx';
 import { Overview } from './overview.tsx';
@@ -22,7 +22,7 @@ import {
   hidden,
   isLive,
   isShared,
-  lastNews,
+  lastMessageTime,
   release,
   route,
   routeOf,
@@ -139,7 +139,7 @@ function Bars() {
       )}
       {connection.value === 'stopped' && !isShared.value && (
         <p role="alert">
-          Stopped. Run <code>kubectl convoy dashboard</code> again. What you see is from {lastNews()}.
+          Stopped. Run <code>kubectl convoy dashboard</code> again. What you see is from {lastMessageTime()}.
         </p>
       )}
       {trouble.value !== undefined && <Outage {...trouble.value} />}
@@ -160,7 +160,7 @@ function Bars() {
   );
 }
 
-function Outage({ message, asOf, isLoggedOut, isForbidden }: Trouble) {
+function Outage({ message, asOf, isLoggedOut, isForbidden }: PageError) {
   return (
     <p role="alert">
       {isShared.value && (isLoggedOut === true || isForbidden === true) ? (

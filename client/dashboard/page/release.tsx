@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
-import { isTrouble } from '../../../engine/summary/consequences.ts';
-import type { EditLine, Membership, ReleasePage, Row, TroubledObject } from '../protocol.ts';
+import { isProblem } from '../../../engine/summary/consequences.ts';
+import type { EditLine, Membership, ReleasePage, Row, UnhealthyObject } from '../protocol.ts';
 import { Actions } from './actions.tsx';
 import { Changes, ReasonDialog } from './dialogs.tsx';
 import { History } from './history.tsx';
@@ -23,7 +23,7 @@ function Page({ page }: { page: ReleasePage }) {
   const between = useSignal<ReleasePage['compared']>(undefined);
   const isExplained = useSignal(false);
   const compare = (): unknown => (between.value = page.compared);
-  const isCause = ({ kind, name }: TroubledObject): boolean =>
+  const isCause = ({ kind, name }: UnhealthyObject): boolean =>
     row.cause?.startsWith(`${kind} ${name}: `) === true;
   const first = objects.find(isCause);
   const cluster = row.place?.cluster ?? '';
@@ -75,7 +75,7 @@ function Page({ page }: { page: ReleasePage }) {
             </p>
           )}
         </div>
-        {row.reason !== undefined && isTrouble(row.reason) && (
+        {row.reason !== undefined && isProblem(row.reason) && (
           <button type="button" class="plain reason" onClick={() => (isExplained.value = true)}>
             {row.reason} ?
           </button>
@@ -179,7 +179,7 @@ function Member({ member }: { member: Membership }) {
   );
 }
 
-function Troubled({ row, object }: { row: Row; object: TroubledObject }) {
+function Troubled({ row, object }: { row: Row; object: UnhealthyObject }) {
   const { kind, namespace, name, wave, message, pods, logs, command } = object;
   const isOpen = useSignal(false);
   return (

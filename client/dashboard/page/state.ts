@@ -7,7 +7,7 @@ import type {
   Overview,
   ReleasePage,
   Row,
-  Trouble,
+  PageError,
   SetGrid,
   SetPage,
 } from '../protocol.ts';
@@ -26,7 +26,7 @@ export const connection = signal<Connection>('loading');
 /** The page is served to a team, and not by a command on this machine. */
 export const isShared = signal(false);
 export const hello = signal<Hello | undefined>(undefined);
-export const trouble = signal<Trouble | undefined>(undefined);
+export const trouble = signal<PageError | undefined>(undefined);
 export const isLive = computed(() => connection.value === 'live' && trouble.value === undefined);
 export const controller = signal<Controller | undefined>(undefined);
 /** What the user may not read. */
@@ -52,7 +52,7 @@ setInterval(() => connection.value === 'stopped' || (tick.value = performance.no
 let receivedAt = new Date();
 
 /** The time of day of the last message. */
-export function lastNews(): string {
+export function lastMessageTime(): string {
   return receivedAt.toLocaleTimeString();
 }
 

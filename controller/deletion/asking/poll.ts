@@ -54,7 +54,7 @@ export interface PollOptions {
     | (WantedObjects & { revision: string; inputs: Readonly<Record<string, string>> | undefined })
     | undefined;
   /** UIDs of the Releases that are rendered even if they have applied their source. */
-  heirs: ReadonlySet<string | undefined>;
+  nextOwners: ReadonlySet<string | undefined>;
   isAboutData: boolean;
 }
 
@@ -154,23 +154,26 @@ export class Poll {
   /** Those with the same target, and those that can make such Releases. */
   #near(): ReleaseOrSet[] {
     const { services, release } = this.#run;
-    const all = services.heirs.releases
+    const all = services.nextOwners.releases
       .list()
       .filter((one) => [this.#target, HOME].includes(services.others.targetOf(one)));
     this.families = new Families([...all, ...this.#sets, release]);
     // Those that go back have the failed version in their source.
     const above = takenBackBy(release) === undefined ? [] : this.families.ancestorsOf(release);
-    const heirs = all.filter(
-      ({ metadata }) => this.#options.heirs.has(metadata.uid) && metadata.deletionTimestamp === undefined,
+    const nextOwners = all.filter(
+      ({ metadata }) =>
+        this.#options.nextOwners.has(metadata.uid) && metadata.deletionTimestamp === undefined,
     );
-    return [...new Set([...this.families.near(release), ...heirs])].filter((one) => !above.includes(one));
+    return [...new Set([...this.families.near(release), ...nextOwners])].filter(
+      (one) => !above.includes(one),
+    );
   }
 
   /** @param isAlone no other Release reads the repository, so that no answer can be newer than the own render */
   async #read(other: Release, isAlone: boolean): Promise<void> {
     const { services, release } = this.#run;
-    const { own, heirs } = this.#options;
-    const { unread } = services.questions;
+    const { own, nextOwners } = this.#options;
+    const { unread } = services.ownershipQueries;
     const { uid } = other.metadata;
     const has = (
       known: Readonly<Record<string, string>> | undefined,
@@ -188,10 +191,10 @@ export class Poll {
         return;
       }
       const inputs = await this.#reader.inputsOf(other);
-      const latest = services.heirs.releases.get(storeKey(other)) ?? other;
+      const latest = services.nextOwners.releases.get(storeKey(other)) ?? other;
       const mayRevive =
         release.metadata.deletionTimestamp !== undefined && this.families.ancestorsOf(release)[0] === other;
-      const isNeeded = heirs.has(uid) || mayRevive || this.#isAsker(other);
+      const isNeeded = nextOwners.has(uid) || mayRevive || this.#isAsker(other);
       if (isNeeded || !isSettled(latest) || unread.has(latest) || !has(latest.status?.inputs, inputs))
         this.#wantedObjects.set(uid, await this.#reader.wantedObjectsOf(other));
     } catch (error) {

@@ -23,8 +23,8 @@ import { fetchAlone, type Fetcher, fetchWhole } from '../../../source/pipeline/f
 import { fetchValues, fetchVariables } from '../../../source/read/read.ts';
 import { clustersIn, expandSet } from '../../../source/sets/expandSet.ts';
 import { readsOf } from '../../../source/sets/pin.ts';
-import { Halt } from '../../base/halt.ts';
-import { haltOf } from '../../base/haltOf.ts';
+import { ReconcileError } from '../../base/reconcileError.ts';
+import { toReconcileError } from '../../base/toReconcileError.ts';
 import type { KnownRender } from '../../render/wantedObjectsCache.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { NOT_A_RELEASE } from '../../source/remoteSources.ts';
@@ -101,7 +101,7 @@ export class Reader {
       release: asType(other, source.type),
       redaction: new Redaction(),
     };
-    const { rendered } = await services.renderTurns.take(other.metadata.namespace ?? '', signal, () =>
+    const { rendered } = await services.renderSemaphore.take(other.metadata.namespace ?? '', signal, () =>
       renderSource(run, source, undefined, { isKept: false }),
     );
     return wantedObjectsOf(rendered);
@@ -140,7 +140,7 @@ export class Reader {
       signal,
       download: this.#downloadFor(set, true),
       search: (step) => services.renderer.search(set, step, signal),
-      survey: (source, question) => services.renderer.survey(set, source, question, signal),
+      survey: (source, query) => services.renderer.survey(set, source, query, signal),
       ...services.loginsOf(set),
       clusters: (where) => clustersIn(where, where === namespace ? client : services.home.client),
     });
@@ -164,7 +164,9 @@ export class Reader {
     const { services, release, signal } = this.#run;
     signal.throwIfAborted();
     const reason =
-      error instanceof ExpansionError || error instanceof RenderError ? error.name : haltOf(error).reason;
+      error instanceof ExpansionError || error instanceof RenderError
+        ? error.name
+        : toReconcileError(error).reason;
     services.log.debug({ release: storeKey(release), reason }, 'a neighbor cannot answer');
   };
 
@@ -201,7 +203,7 @@ export class Reader {
         ).content;
       } catch (error) {
         // The fetch is still running, and has a time limit of its own.
-        if (error instanceof Halt) return await download(remote, part, lacks);
+        if (error instanceof ReconcileError) return await download(remote, part, lacks);
         throw error;
       }
     };

@@ -14,7 +14,7 @@ import { isConfirmed } from '../../../engine/prune/confirmation.ts';
 import { report } from '../../run/report.ts';
 import { Deleter, type DeletionOptions } from './deleter.ts';
 import type { DeletionRun } from './deletionScope.ts';
-import type { Obstacle } from './deleteRequests.ts';
+import type { Blocker } from './deleteRequests.ts';
 
 /**
  * Deletes objects in delete waves, and in each wave in the reverse order of the stages (docs/reference/deletion.md, "Prune and deletion"). The
@@ -25,7 +25,7 @@ import type { Obstacle } from './deleteRequests.ts';
 export async function deleteObjects(
   run: DeletionRun,
   options: DeletionOptions,
-): Promise<Obstacle | undefined> {
+): Promise<Blocker | undefined> {
   const { inventory, cause } = options;
   if (options.entries.length > 0) await run.services.others.listed(run.signal);
   const deleter = new Deleter(run, options);
@@ -36,13 +36,13 @@ export async function deleteObjects(
     return going.filter((entry) => inventory.get(entry) !== undefined && !waiting.has(entry));
   };
   const first = await deleteInOrder(deleter, going, cause === 'Delete' ? deleter.waiting : []);
-  const obstacle =
+  const blocker =
     (first?.isWaiting === true ? await deleteAwaited(run, deleter, remaining()) : undefined) ?? first;
   deleter.watchWaits();
   if (cause === 'Prune' && deleter.leftNamespaces.length > 0)
     await run.stored.write(withLeftNamespaces(run.stored.release.status ?? {}, deleter.leftNamespaces));
   const rest = remaining();
-  const child = obstacle?.isWaiting === true ? rest.find(isRelease) : undefined;
+  const child = blocker?.isWaiting === true ? rest.find(isRelease) : undefined;
   const wait: Wait | undefined = child && {
     for: 'Object',
     why: `objects of ${describe(child)} wait, and that one is deleted first`,
@@ -51,9 +51,9 @@ export async function deleteObjects(
   for (const entry of rest)
     if (entry.leaving?.wait?.until === undefined || entry.leaving.wait.for === 'Grace')
       inventory.waits(entry, wait, entry.leaving?.graceFrom);
-  if (obstacle !== undefined) return obstacle;
+  if (blocker !== undefined) return blocker;
   if (cause !== 'Delete' || deleter.waiting.length === 0) deleter.forgetLeft();
-  return deleter.waiting.length === 0 ? undefined : obstacleOfWaits(run, inventory);
+  return deleter.waiting.length === 0 ? undefined : blockerOfWaits(run, inventory);
 }
 
 /** A Release that is deleted first may wait for a workload of a later stage, which would then wait for that Release in turn. */
@@ -61,14 +61,14 @@ async function deleteAwaited(
   { services }: DeletionRun,
   deleter: Deleter,
   remaining: readonly InventoryEntry[],
-): Promise<Obstacle | undefined> {
-  const awaited = services.heirs.awaitedUsers();
+): Promise<Blocker | undefined> {
+  const awaited = services.nextOwners.awaitedUsers();
   const entries = remaining.filter(({ uid = '' }) => awaited.has(uid));
   return entries.length === 0 ? undefined : await deleter.deleteStage({ name: 'Regular', entries });
 }
 
 /** Says what the objects of the inventory wait for. */
-export function obstacleOfWaits({ release }: DeletionRun, inventory: Inventory): Obstacle | undefined {
+export function blockerOfWaits({ release }: DeletionRun, inventory: Inventory): Blocker | undefined {
   const unpruned = unprunedOf(inventory.waiting());
   const lines = unpruned && unprunedLines({ ...release, status: { ...release.status, unpruned } });
   return lines && { message: lines.join('\n'), resume: 'event', isWaiting: true };
@@ -79,7 +79,7 @@ async function deleteInOrder(
   deleter: Deleter,
   going: readonly InventoryEntry[],
   barriers: readonly InventoryEntry[],
-): Promise<Obstacle | undefined> {
+): Promise<Blocker | undefined> {
   const rights = await ownRights(deleter.scope(), going);
   const due = new Set(going.filter((entry) => !rights.includes(entry)));
   const all = [...due, ...barriers];
@@ -93,8 +93,8 @@ async function deleteInOrder(
         ? await deleter.deleteAhead(await doomedInstances(deleter.scope(), planned))
         : undefined;
     const entries = stage.entries.filter((entry) => due.has(entry));
-    const obstacle = ahead ?? (await deleter.deleteStage({ ...stage, entries }));
-    if (obstacle !== undefined || entries.length < stage.entries.length) return obstacle;
+    const blocker = ahead ?? (await deleter.deleteStage({ ...stage, entries }));
+    if (blocker !== undefined || entries.length < stage.entries.length) return blocker;
   }
   return (
     (await deleter.deletePutOff()) ?? (barriers.length > 0 ? undefined : await deleter.deleteRights(rights))

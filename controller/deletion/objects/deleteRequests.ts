@@ -11,12 +11,12 @@ import type { Deletable } from '../../../apply/live/liveObjects.ts';
 import { isRelease } from '../../../engine/plan/deletion.ts';
 import { deletesData } from '../../../engine/prune/confirmation.ts';
 import { isConflict, unlessGone } from '../../../kube/transport/errors.ts';
-import { waitsToEnd } from '../heirs/heirs.ts';
+import { waitsToEnd } from '../owners/nextOwners.ts';
 import type { DeletionRun, Removed } from './deletionScope.ts';
 import type { DeletionRecord } from './deletionRecord.ts';
 
 /** What blocks a deletion. */
-export interface Obstacle {
+export interface Blocker {
   message: string;
   /** `event`: a watch reports when it is deleted; `retry`: nothing reports it, so the deletion is retried. */
   resume: 'event' | 'retry';
@@ -52,7 +52,7 @@ export class DeleteRequests {
   }
 
   /** Carries out decisions. An object that has to wait becomes the obstacle. */
-  async carryOut(decisions: readonly DeletionDecision[]): Promise<Obstacle | undefined> {
+  async carryOut(decisions: readonly DeletionDecision[]): Promise<Blocker | undefined> {
     return await this.deleteAll(
       decisions.flatMap((decision) => (decision.action === 'delete' ? [decision.target] : [])),
       decisions.filter((decision) => decision.action === 'wait'),
@@ -60,7 +60,7 @@ export class DeleteRequests {
   }
 
   /** Deletes objects side by side, and waits for a while until they are gone. */
-  async deleteAll(targets: readonly Deletable[], blocked: readonly Blocked[]): Promise<Obstacle | undefined> {
+  async deleteAll(targets: readonly Deletable[], blocked: readonly Blocked[]): Promise<Blocker | undefined> {
     const { services, signal } = this.#run;
     const results = await pMap(targets, (target) => this.send(target), { concurrency: CONCURRENCY });
     const going = results.flatMap(({ going: target }) => target ?? []);
@@ -73,7 +73,7 @@ export class DeleteRequests {
     const remaining = [...slow, ...(await awaitGone(services.target, prompt, limit))];
     signal.throwIfAborted();
     for (const target of going) if (!remaining.includes(target)) this.#record.deleted(target.key);
-    return this.#obstacleOf(
+    return this.#blockerOf(
       results.flatMap(({ error }) => error ?? []),
       remaining,
       blocked,
@@ -82,8 +82,8 @@ export class DeleteRequests {
 
   /** Whether it is a Release whose own deletion waits, which can take hours. */
   #waitsItself({ key }: Deletable): boolean {
-    const { target, heirs } = this.#run.services;
-    return target.isHome && isRelease(key) && waitsToEnd(heirs.releases.get(storeKey(key)));
+    const { target, nextOwners } = this.#run.services;
+    return target.isHome && isRelease(key) && waitsToEnd(nextOwners.releases.get(storeKey(key)));
   }
 
   /** Deletes with the UID that was seen, so that an object that was created again meanwhile is kept. */
@@ -128,11 +128,11 @@ export class DeleteRequests {
     return now !== undefined && now.metadata.uid !== live.metadata.uid;
   }
 
-  #obstacleOf(
+  #blockerOf(
     errors: readonly ApplyError[],
     remaining: readonly Deletable[],
     waiting: readonly Blocked[],
-  ): Obstacle | undefined {
+  ): Blocker | undefined {
     const lines = [
       ...(errors.length === 0 ? [] : [applyErrorLines(errors)]),
       ...waiting.map(({ entry, why, advice }) => `${describe(entry)} is kept: ${why} – ${advice}`),

@@ -7,7 +7,7 @@ import {
 } from '../../../engine/plan/plan.ts';
 import type { HealthOf } from '../../../engine/status/renderHealth.ts';
 import { nameUnhealthy } from '../../../engine/waves/gate.ts';
-import { Halt } from '../../base/halt.ts';
+import { ReconcileError } from '../../base/reconcileError.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from './deleteObjects.ts';
 
@@ -19,7 +19,7 @@ const WAIT_MS = 10_000;
  * that a Job does not run twice if the controller is killed.
  * @param next the next wave; undefined after the last one
  * @param healthOf undefined without health assessment, and then purges do not wait
- * @throws Halt `WaitingForStage` until their waves are healthy, and if an object cannot be deleted
+ * @throws ReconcileError `WaitingForStage` until their waves are healthy, and if an object cannot be deleted
  */
 export async function purge(
   run: ReleaseRun,
@@ -34,9 +34,12 @@ export async function purge(
   for (const { key } of due) inventory.purging(key);
   await store.write(inventory, run.services.now().getTime());
   const entries = due.flatMap(({ key }) => inventory.get(key) ?? []);
-  const obstacle = await deleteObjects(run, { cause: 'Purge', inventory, entries, waitMs: WAIT_MS });
-  if (obstacle === undefined) return;
-  throw new Halt(`to be purged: ${obstacle.message}`, { reason: 'WaitingForStage', resume: obstacle.resume });
+  const blocker = await deleteObjects(run, { cause: 'Purge', inventory, entries, waitMs: WAIT_MS });
+  if (blocker === undefined) return;
+  throw new ReconcileError(`to be purged: ${blocker.message}`, {
+    reason: 'WaitingForStage',
+    resume: blocker.resume,
+  });
 }
 
 /** A purge-order without a wave of that number is reached at the end of the wave before it. */
@@ -55,7 +58,7 @@ function requireHealth({ plan }: CurrentRender, due: readonly PlannedObject[], h
     .filter(({ health }) => health?.state !== 'Healthy');
   if (unhealthy.length === 0) return;
   const what = due.map(({ key }) => describe(key)).join(', ');
-  throw new Halt(`${what}: purged when its wave is healthy: ${nameUnhealthy(unhealthy)}`, {
+  throw new ReconcileError(`${what}: purged when its wave is healthy: ${nameUnhealthy(unhealthy)}`, {
     reason: 'WaitingForStage',
     resume: 'event',
   });

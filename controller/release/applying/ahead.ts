@@ -11,7 +11,7 @@ import { listObjects } from '../rendering/listing.ts';
 /**
  * Creates what the preSync hooks need of their own render.
  * Objects of an earlier apply stay as they are until the hooks have passed.
- * @throws Halt
+ * @throws ReconcileError
  */
 export async function applyAhead(
   run: ReleaseRun,

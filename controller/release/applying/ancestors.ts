@@ -17,7 +17,7 @@ export async function ancestorsOf({ services, release, signal }: ReleaseRun): Pr
     const owner = made === undefined ? '' : labelledOwner(made);
     if (owner === '') return undefined;
     // A label has a long name in a shortened form.
-    const { releases } = services.heirs;
+    const { releases } = services.nextOwners;
     return releases.get(owner) ?? releases.list().find((one) => labelsOf(storeKey(one)) === owner);
   };
   const keys = new Set<string>();

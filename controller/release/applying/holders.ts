@@ -7,7 +7,7 @@ import { sendObject } from '../../../apply/send/updatePolicy.ts';
 import { isNamedRule } from '../../../engine/plan/admissionRules.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { ApiError, isRetryable } from '../../../kube/transport/errors.ts';
-import { Halt } from '../../base/halt.ts';
+import { ReconcileError } from '../../base/reconcileError.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { pruneEntries } from '../../deletion/pruning/prune.ts';
 import { policyOf } from '../../../engine/objects/policy.ts';
@@ -20,7 +20,11 @@ export function searchOf({ services, release, signal }: ReleaseRun, current: Cur
  * If an object that has left the source holds what a new one needs, or the rule that rejects it, prunes it first, or else names it.
  * @returns the stop with what was found
  */
-export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop: Halt): Promise<Halt> {
+export async function clearHolders(
+  run: ReleaseRun,
+  current: CurrentRender,
+  stop: ReconcileError,
+): Promise<ReconcileError> {
   if (stop.reason !== 'ApplyFailed' && stop.reason !== 'Retrying') return stop;
   const { release } = run;
   const search = searchOf(run, current);
@@ -37,11 +41,11 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
     isWayBack(search) ||
     ofEach.every((holders, index) => holders.some(({ isPruned }) => isPruned) || isRetryable(errors[index]));
   if (pruned.length > 0 && isOfUse) {
-    const obstacle = await pruneEntries(run, current, pruned, { isUrgent: true });
+    const blocker = await pruneEntries(run, current, pruned, { isUrgent: true });
     const message =
-      obstacle?.message ??
+      blocker?.message ??
       `${firstLines(pruned, 10, describe).join(', ')} has left the source and is in the way, so it is pruned first`;
-    return new Halt(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
+    return new ReconcileError(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
   }
   const [first] = staying;
   if (first === undefined) return stop;
@@ -55,7 +59,7 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
       ? `holds it, and has left the source – ${advice}, or choose another one`
       : `is in the way, and has left the source – ${advice}`;
   const message = `${stop.message}\n${firstLines(staying, 10, describe).join(', ')} ${what}`;
-  return new Halt(message, {
+  return new ReconcileError(message, {
     reason: stop.reason,
     stage: 'Apply',
     resume: 'retry',
@@ -65,7 +69,7 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
 }
 
 /** After a rename, the old object takes the place that the new one needs, and is pruned only after that exists. */
-export function nameQuotaHolders(stop: Halt, { inventory, plan }: CurrentRender): void {
+export function nameQuotaHolders(stop: ReconcileError, { inventory, plan }: CurrentRender): void {
   const refusals = stop.message.split('\n').filter((line) => line.includes('exceeded quota'));
   if (refusals.length === 0) return;
   const full = objectsOfPlan(plan).flatMap(({ key }) =>

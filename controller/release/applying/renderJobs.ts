@@ -5,7 +5,7 @@ import { isJob } from '../../../engine/health/workloads.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../deletion/objects/deleteObjects.ts';
-import { Halt } from '../../base/halt.ts';
+import { ReconcileError } from '../../base/reconcileError.ts';
 import { recordsOf } from '../../../engine/plan/jobRecord.ts';
 
 // A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs").
@@ -42,9 +42,12 @@ export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: rea
 /**
  * Deletes the Jobs of an abandoned render that still run in the place of completed ones, without waiting. One that has ended stays, with
  * its logs.
- * @returns Halt `PruneFailed` if a deletion is refused
+ * @returns ReconcileError `PruneFailed` if a deletion is refused
  */
-export async function stopReplacedJobs(run: ReleaseRun, current: CurrentRender): Promise<Halt | undefined> {
+export async function stopReplacedJobs(
+  run: ReleaseRun,
+  current: CurrentRender,
+): Promise<ReconcileError | undefined> {
   const { inventory } = current;
   const observer = run.services.observer.of(run.release);
   const entries = jobsOf(current).flatMap((planned) => {
@@ -53,9 +56,9 @@ export async function stopReplacedJobs(run: ReleaseRun, current: CurrentRender):
     return (isRunning ? inventory.get(planned.key) : undefined) ?? [];
   });
   if (entries.length === 0) return undefined;
-  const obstacle = await deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: 0 });
-  if (obstacle?.resume !== 'retry') return undefined;
-  return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: 'retry' });
+  const blocker = await deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: 0 });
+  if (blocker?.resume !== 'retry') return undefined;
+  return new ReconcileError(blocker.message, { reason: 'PruneFailed', stage: 'Prune', resume: 'retry' });
 }
 
 /** After an apply: the records of all renders, with how the Jobs of this one have ended. */

@@ -10,7 +10,7 @@ import type { Observation } from '../../../engine/status/conditions.ts';
 import { ApiError, ConnectionError } from '../../../kube/transport/errors.ts';
 import { RegistryError } from '../../../source/registry/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import type { Found } from '../outcome/found.ts';
+import type { StatusPatch } from '../outcome/statusPatch.ts';
 import { planRender } from '../rendering/render.ts';
 import { policyOf } from '../../../engine/objects/policy.ts';
 
@@ -21,8 +21,8 @@ const ONLY_OBJECTS = 'data is not judged';
 export async function testRollback(
   run: ReleaseRun,
   current: CurrentRender,
-  { applied }: Pick<Found, 'applied'>,
-): Promise<Pick<Found, 'rollbackReady'>> {
+  { applied }: Pick<StatusPatch, 'applied'>,
+): Promise<Pick<StatusPatch, 'rollbackReady'>> {
   const { spec, status = {} } = run.release;
   const { renderRef } = current.rendered;
   const to = status.lastHealthy?.renderRef;
@@ -100,6 +100,6 @@ async function ofOthers(
     return [];
   } catch (error) {
     if (!(error instanceof OwnershipConflict)) throw error;
-    return [...error.obstacles.values()];
+    return [...error.blockers.values()];
   }
 }

@@ -2,18 +2,18 @@ import type { SyncStrategy } from '../../../api/annotations.ts';
 import { storeKey } from '../../../api/object.ts';
 import { readWaveStrategy } from '../../../engine/waves/clusterWave.ts';
 import { dependenciesOf } from '../../../engine/waves/dependencies.ts';
-import { Halt } from '../../base/halt.ts';
-import type { Doubt } from '../../observer/staleStatuses.ts';
+import { ReconcileError } from '../../base/reconcileError.ts';
+import type { StaleReason } from '../../observer/staleStatuses.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 
 /** A Release that another one needs, and whose status may hide a failure. */
 interface Unchecked {
   key: string;
-  doubt: Doubt;
+  staleReason: StaleReason;
   reason: 'WaitingForDependency' | 'WaitingForClusterWave';
 }
 
-const SINCE: Readonly<Record<Doubt, string>> = {
+const SINCE: Readonly<Record<StaleReason, string>> = {
   inherited: 'Convoy started',
   contradicted: 'one of its objects became unhealthy',
 };
@@ -21,22 +21,26 @@ const SINCE: Readonly<Record<Doubt, string>> = {
 /** The last of them, which is likely to be the last in the queue, too. */
 export function uncheckedBefore({ services, release }: ReleaseRun): Unchecked | undefined {
   const { stale, clusterWaves } = services;
-  if (!stale.hasDoubts) return undefined;
-  const doubted = (key: string, strategy: SyncStrategy, reason: Unchecked['reason']): Unchecked[] => {
-    const doubt = stale.doubtOf(key);
-    const counts = doubt === 'inherited' || (doubt !== undefined && strategy !== 'waitForApplied');
-    return counts ? [{ key, doubt, reason }] : [];
+  if (!stale.hasStaleStatuses) return undefined;
+  const ifStale = (key: string, strategy: SyncStrategy, reason: Unchecked['reason']): Unchecked[] => {
+    const staleReason = stale.staleReasonOf(key);
+    const counts =
+      staleReason === 'inherited' || (staleReason !== undefined && strategy !== 'waitForApplied');
+    return counts ? [{ key, staleReason, reason }] : [];
   };
   const place = readWaveStrategy(release);
   return [
-    ...clusterWaves.below(release).flatMap((key) => doubted(key, place.strategy, 'WaitingForClusterWave')),
-    ...dependenciesOf(release).flatMap(({ key, strategy }) => doubted(key, strategy, 'WaitingForDependency')),
+    ...clusterWaves.below(release).flatMap((key) => ifStale(key, place.strategy, 'WaitingForClusterWave')),
+    ...dependenciesOf(release).flatMap(({ key, strategy }) => ifStale(key, strategy, 'WaitingForDependency')),
   ].at(-1);
 }
 
-export function untilChecked({ services, release }: ReleaseRun, { key, doubt, reason }: Unchecked): Halt {
+export function untilChecked(
+  { services, release }: ReleaseRun,
+  { key, staleReason, reason }: Unchecked,
+): ReconcileError {
   services.dependents.add(storeKey(release), key);
-  const dueAt = services.stale.doubtOf(key) === undefined ? services.now().getTime() : undefined;
-  const message = `the Release ${key} has not been checked since ${SINCE[doubt]}`;
-  return new Halt(message, { reason, resume: 'event', dueAt });
+  const dueAt = services.stale.staleReasonOf(key) === undefined ? services.now().getTime() : undefined;
+  const message = `the Release ${key} has not been checked since ${SINCE[staleReason]}`;
+  return new ReconcileError(message, { reason, resume: 'event', dueAt });
 }

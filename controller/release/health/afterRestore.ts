@@ -8,15 +8,15 @@ import { readLive } from '../../../apply/live/ownership.ts';
 import {
   isUnfilled,
   isWebhookConfiguration,
-  lastingAmong,
+  persistentAmong,
   syncHooksOf,
 } from '../../../engine/hooks/afterRestore.ts';
 import { isWork } from '../../../engine/hooks/chartHook.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { APPLIED } from '../../../engine/status/syncRequests.ts';
 import { isForbidden, unless } from '../../../kube/transport/errors.ts';
-import type { Rolling } from './rollout.ts';
-import type { Findings, Found } from '../outcome/found.ts';
+import type { RolloutContext } from './rollout.ts';
+import type { StepResult, StatusPatch } from '../outcome/statusPatch.ts';
 import { NOTHING_LACKS_YET } from '../../../engine/status/arrival.ts';
 
 /** Hooks are not watched, and a user or an operator may bring back what is lacking (ms). */
@@ -24,9 +24,9 @@ const AGAIN_MS = 10_000;
 
 /** Looks for it until the version is applied and nothing is lacking. */
 export async function afterRestore(
-  { run, current, attempt }: Rolling,
-  done: Found,
-): Promise<Findings<'afterRestore'>> {
+  { run, current, attempt }: RolloutContext,
+  done: StatusPatch,
+): Promise<StepResult<'afterRestore'>> {
   const { services, release } = run;
   const { afterRestore: before, lastSuccessful, chart } = release.status ?? {};
   if (before === undefined || current.next !== undefined) return {};
@@ -49,9 +49,9 @@ export async function afterRestore(
     return found.flatMap((one) => one ?? []).slice(0, MAX_UNMADE);
   };
   const hooks = syncHooksOf(release, current.plan);
-  const lasting = lastingAmong(hooks);
+  const persistent = persistentAmong(hooks);
   const objects = objectsOfPlan(current.plan).map(({ key }) => key);
-  const own = new Set([...lasting, ...objects].map(keyString));
+  const own = new Set([...persistent, ...objects].map(keyString));
   // The hooks of another version run anyway.
   const isSkipped = current.rendered.renderRef === lastSuccessful?.renderRef;
   const runs = done.hooks?.hooks.filter(({ object }) => object !== undefined) ?? [];
@@ -62,7 +62,7 @@ export async function afterRestore(
   );
   const mayFill = isSkipped && hooks.some(({ object }) => isWork(keyOf(object)));
   const [missing, unfilled, ofInstall] = await Promise.all([
-    those(isSkipped ? lasting : [], (live) => live === undefined),
+    those(isSkipped ? persistent : [], (live) => live === undefined),
     those(
       mayFill ? objects.filter(isWebhookConfiguration) : [],
       (live) =>

@@ -6,7 +6,7 @@ import { cannotStart } from '../../../engine/pods/crashes.ts';
 import { revisionOf } from '../../../engine/pods/workload.ts';
 import { isForbidden, isNotFound, unless } from '../../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import type { Findings } from '../outcome/found.ts';
+import type { StepResult } from '../outcome/statusPatch.ts';
 import { healthReader } from './health.ts';
 import type { HookStatus } from '../../../api/release.ts';
 import { hookKey } from '../../../engine/hooks/chartHook.ts';
@@ -20,7 +20,7 @@ export async function findCrashing(
   run: ReleaseRun,
   current: CurrentRender,
   hooks: readonly HookStatus[],
-): Promise<Findings<'crashing'>> {
+): Promise<StepResult<'crashing'>> {
   const { services, stored } = run;
   if (services.fleets.membershipOf(run.release)?.isOfSet !== true) return {};
   const healthOf = healthReader(run, current);

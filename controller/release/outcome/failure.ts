@@ -1,7 +1,7 @@
 import { SYNC } from '../../../api/annotations.ts';
 import { UNEXPECTED_ERROR } from '../../../api/conditions.ts';
 import type { Release, ReleaseStatus } from '../../../api/release.ts';
-import { type ReleaseNews, withNews } from '../../../engine/notifications/news.ts';
+import { type ReleaseNotification, withNotifications } from '../../../engine/notifications/ofRelease.ts';
 import { timestamp, withCondition } from '../../../engine/status/conditions.ts';
 import { endRequests, waitingRequest, withRequestTaken } from '../../../engine/status/syncRequests.ts';
 import { detailsIn, summaryOf } from '../../../engine/summary/listedState.ts';
@@ -9,26 +9,26 @@ import { ConnectionError } from '../../../kube/transport/errors.ts';
 import type { Failure } from '../../base/unexpected.ts';
 import { type Services, signatureOf } from '../../run/services.ts';
 
-/** Describes an error that has ended the reconcile of a Release, for its report. `news` is what to send once that is stored. */
+/** Describes an error that has ended the reconcile of a Release, for its report. `notifications` is what to send once that is stored. */
 export function describeUnexpected(
   services: Services,
   release: Release,
   error: unknown,
-): Pick<Failure<Release>, 'summary' | 'statusOf'> & { news: () => ReleaseNews[] } {
+): Pick<Failure<Release>, 'summary' | 'statusOf'> & { notifications: () => ReleaseNotification[] } {
   const { now } = services;
-  let news: ReleaseNews[] = [];
+  let notifications: ReleaseNotification[] = [];
   const notifiedOf = (current: Release, message: string): Pick<ReleaseStatus, 'notified' | 'commits'> => {
     const ready = { status: 'False', reason: UNEXPECTED_ERROR, message } as const;
     const conditions = withCondition([], 'Ready', ready, { now: timestamp(now()), generation: 0 });
-    const decided = withNews(current, { ...current.status, conditions }, now());
-    ({ news } = decided);
+    const decided = withNotifications(current, { ...current.status, conditions }, now());
+    ({ notifications } = decided);
     const { notified, commits } = decided.status;
     // A commit that was ready is not to blame: the error may be that of a later one.
     const isPending = current.status?.commits?.[0]?.state === 'Pending';
     return { ...(notified && { notified }), ...(commits && isPending && { commits }) };
   };
   return {
-    news: () => news,
+    notifications: () => notifications,
     summary: summaryOf(release, UNEXPECTED_ERROR),
     // A sync request outlasts an outage. Any other error is its result, so that `sync --wait` ends.
     statusOf: (current, message) =>

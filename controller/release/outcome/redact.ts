@@ -1,5 +1,5 @@
 import { BEFORE_RENDER } from '../../../engine/status/syncRequests.ts';
-import type { Halt } from '../../base/halt.ts';
+import type { ReconcileError } from '../../base/reconcileError.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { ReleaseRun } from '../../run/run.ts';
  */
 export async function redact(
   { services, release, redaction }: ReleaseRun,
-  stop: Halt,
+  stop: ReconcileError,
   renders: ReadonlySet<string>,
 ): Promise<void> {
   if (stop.stage !== undefined && !BEFORE_RENDER.has(stop.stage))

@@ -2,7 +2,7 @@ import { parseDuration } from '../../../api/duration.ts';
 import { DEFAULTS } from '../../../api/limits.ts';
 import type { Release } from '../../../api/release.ts';
 import type { Requeue } from '../../base/loop.ts';
-import { type Found, earliest } from './found.ts';
+import { type StatusPatch, earliest } from './statusPatch.ts';
 
 /** When the next reconcile of the Release is due. */
 export interface Result extends Requeue {
@@ -22,7 +22,7 @@ const DENIED_MS = 30_000;
 /** The result of a reconcile. Whatever it waits for, an open rollout is checked in time, and the inventory written. */
 export function resultOf(
   release: Release,
-  { stop, requeueAt, writeAt, isLight }: Found,
+  { stop, requeueAt, writeAt, isLight }: StatusPatch,
   now: number,
 ): Result {
   const retry = stop?.resume === 'retry';

@@ -12,7 +12,7 @@ import { readLive } from '../../../apply/live/ownership.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import { isClaim, isVolume } from '../../../engine/plan/successors.ts';
-import { needsMark } from '../../../engine/prune/handmade.ts';
+import { needsMark } from '../../../engine/prune/unmanaged.ts';
 import { isFromBefore } from '../../../engine/status/attempt.ts';
 import { NAMESPACES } from '../../../kube/resource.ts';
 import { isForbidden, isNotFound, KubeError } from '../../../kube/transport/errors.ts';
@@ -122,17 +122,17 @@ async function existingData(
   const isLater = lastHealthy !== undefined && attempt !== undefined && purpose !== 'Rollback';
   const isFresh = ({ key }: PlannedObject): boolean =>
     isLater && mayHoldData(key) && !isNamespace(key) && inventory.get(key) === undefined;
-  const mayBeHandmade = ({ key, updatePolicy }: PlannedObject): boolean =>
+  const mayBeUnmanaged = ({ key, updatePolicy }: PlannedObject): boolean =>
     (isClaim(key) || isVolume(key)) && updatePolicy !== 'Once' && inventory.get(key)?.uid === undefined;
   const ifExisting = async (planned: PlannedObject): Promise<ObjectKey[]> => {
     const { key } = planned;
     // A Release that may not read a claim cannot delete it either.
-    const isIgnored = mayBeHandmade(planned) ? isForbidden : (error: unknown) => error instanceof KubeError;
+    const isIgnored = mayBeUnmanaged(planned) ? isForbidden : (error: unknown) => error instanceof KubeError;
     const live = await readLive(services.target, key).catch((error: unknown) => {
       if (!isIgnored(error)) throw error;
       return 'unknown' as const;
     });
-    if (typeof live === 'object' && mayBeHandmade(planned) && needsMark(live)) {
+    if (typeof live === 'object' && mayBeUnmanaged(planned) && needsMark(live)) {
       await markExistedBefore(services.target, live);
       const message = `${describe(key)} existed before, so Convoy never deletes it – to allow that, remove its annotation ${EXISTED_BEFORE}`;
       report(services, release, { type: 'Normal', reason: 'Adopted', action: 'Apply', message });
@@ -141,7 +141,7 @@ async function existingData(
       ? [key]
       : [];
   };
-  const unknown = objectsOfPlan(plan).filter((planned) => isFresh(planned) || mayBeHandmade(planned));
+  const unknown = objectsOfPlan(plan).filter((planned) => isFresh(planned) || mayBeUnmanaged(planned));
   return (await pMap(unknown, ifExisting, { concurrency: CONCURRENCY, signal })).flat();
 }
 

@@ -23,7 +23,7 @@ export interface ReadSource {
 /**
  * Reads the sources; changes after this call reconcile the Release again.
  * @param options `fetches`: a request asks the servers again, since it may follow a push
- * @throws SourceError, Halt
+ * @throws SourceError, ReconcileError
  */
 export async function readSource(
   run: ReleaseRun,

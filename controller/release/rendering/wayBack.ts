@@ -7,27 +7,27 @@ import { policyOf } from '../../../engine/objects/policy.ts';
 import { adviceOnRights, isAccessDenied } from '../../../kube/refusal.ts';
 import { ApiError, isRetryable, KubeError } from '../../../kube/transport/errors.ts';
 import { RegistryError } from '../../../source/registry/errors.ts';
-import { Halt } from '../../base/halt.ts';
+import { ReconcileError } from '../../base/reconcileError.ts';
 import type { PreparedRender } from '../../render/rendered.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { exceedsSecretQuota } from '../../store/quota.ts';
 import { RenderTooLarge } from '../../store/renderStore.ts';
-import { quotaAdvice, storeRender, withoutWayBack } from './room.ts';
+import { quotaAdvice, storeRender, withoutWayBack } from './quota.ts';
 
-/** @throws Halt if the store refuses a render, or has lost the one that a rollback would need */
+/** @throws ReconcileError if the store refuses a render, or has lost the one that a rollback would need */
 export async function storeWithWayBack(run: ReleaseRun, { rendered }: CurrentRender): Promise<void> {
   const { services, release } = run;
   const { lastSuccessful } = release.status ?? {};
   if (!services.renders.hasStore || rendered.renderRef === lastSuccessful?.renderRef) return;
   // The running version may have been forced while the store refused it.
   const unstored = lastSuccessful && services.renders.unstored(release, lastSuccessful.renderRef);
-  if (unstored !== undefined) await storeOrHalt(run, unstored);
+  if (unstored !== undefined) await storeOrThrow(run, unstored);
   await requireWayBack(run);
-  await storeOrHalt(run, rendered);
+  await storeOrThrow(run, rendered);
 }
 
-/** @throws Halt that names the refusal */
-export async function storeOrHalt(
+/** @throws ReconcileError that names the refusal */
+export async function storeOrThrow(
   run: ReleaseRun,
   rendered: Pick<PreparedRender, 'renderRef' | 'packed'>,
 ): Promise<void> {
@@ -35,7 +35,7 @@ export async function storeOrHalt(
     await storeRender(run, rendered);
   } catch (error) {
     run.signal.throwIfAborted();
-    throw haltFor(run, error);
+    throw errorFor(run, error);
   }
 }
 
@@ -52,15 +52,15 @@ async function requireWayBack(run: ReleaseRun): Promise<void> {
     await services.renders.load(services.target, release, lastHealthy.renderRef);
   } catch (error) {
     signal.throwIfAborted();
-    throw haltFor(run, error);
+    throw errorFor(run, error);
   }
 }
 
 /** @throws the error itself unless it is one of the store */
-function haltFor({ release }: ReleaseRun, error: unknown): Halt {
+function errorFor({ release }: ReleaseRun, error: unknown): ReconcileError {
   const { reason, message } = refusalOf(release, error);
   const summary = 'The new version has not begun, since it would have no way back.';
-  return new Halt(message, { reason, summary, stage: 'Store', resume: 'retry', cause: error });
+  return new ReconcileError(message, { reason, summary, stage: 'Store', resume: 'retry', cause: error });
 }
 
 /** As in a dry run, the reason is `Retrying` if the refusal may end by itself. */

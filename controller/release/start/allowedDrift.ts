@@ -9,7 +9,7 @@ import {
   fieldsText,
   tooLateText,
 } from '../../../engine/status/allowances.ts';
-import { endingNews } from '../../../engine/notifications/news.ts';
+import { endingNotification } from '../../../engine/notifications/ofRelease.ts';
 import { report } from '../../run/report.ts';
 import type { StoredRelease } from '../../run/run.ts';
 import type { Services } from '../../run/services.ts';
@@ -61,9 +61,9 @@ function announce(
         `edits of ${fieldsText(one)} stay until ${one.until}: ${excuseText(one)}`,
       );
     if (one.endsSoon !== true || was?.endsSoon === true) continue;
-    const news = endingNews(release, one);
-    say('Warning', news.event, news.details.join(' '));
-    services.notifier.send(release, [news]);
+    const notifications = endingNotification(release, one);
+    say('Warning', notifications.event, notifications.details.join(' '));
+    services.notifier.send(release, [notifications]);
   }
   const fieldsOf = (one: AllowedDrift): string => [keyString(one), ...one.paths].join();
   for (const one of before.filter((was) => !after.some((is) => fieldsOf(is) === fieldsOf(was))))

@@ -3,14 +3,14 @@ import type { SyncRequest } from '../../../api/syncRequest.ts';
 import { withoutControls } from '../../../api/text.ts';
 import { commitFactsOf, commitText, namesRevision } from '../../../engine/source/revisions.ts';
 import type { Refusal } from '../../../engine/status/syncRequests.ts';
-import { haltOf } from '../../base/haltOf.ts';
+import { toReconcileError } from '../../base/toReconcileError.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { type ReadSource, readSource } from '../rendering/source.ts';
 
 /**
  * Looks at the last fetch first, since a new one could replace the version that waits.
  * @returns the source with that revision, which this reconcile has to render, or why there is none
- * @throws Halt while a fetch takes long
+ * @throws ReconcileError while a fetch takes long
  */
 export async function readRevision(
   run: ReleaseRun,
@@ -37,8 +37,8 @@ export async function readRevision(
     return { why, sourceAt: revision };
   } catch (error) {
     run.signal.throwIfAborted();
-    const halt = haltOf(error);
-    if (halt.stage === undefined) throw halt;
-    return { why: run.redaction.apply(`the source cannot be read: ${halt.message}`) };
+    const stopError = toReconcileError(error);
+    if (stopError.stage === undefined) throw stopError;
+    return { why: run.redaction.apply(`the source cannot be read: ${stopError.message}`) };
   }
 }

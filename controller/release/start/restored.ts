@@ -22,7 +22,7 @@ import { InventoryStore } from '../../store/inventory.ts';
 import { moveRenders } from './restoredRenders.ts';
 import { isRestoredByVelero } from '../../../engine/objects/installed.ts';
 import { hasBegun } from '../../../engine/status/arrival.ts';
-import { homeOfCheckpoint, openedStatus, refuseNewer } from '../../../engine/migrate/door.ts';
+import { homeOfCheckpoint, migratedStatus, refuseNewer } from '../../../engine/migrate/migrate.ts';
 
 // A Release continues from the records of its name, although its UID is new or its status is gone
 // (docs/operation/backup.md, "What Convoy remembers").
@@ -203,7 +203,7 @@ async function withStatus(services: Services, release: Release, status: ReleaseS
     'rollout',
     'arrival',
   );
-  await stored.write({ ...waiting, ...withOutputs(openedStatus({ spec: release.spec, status }), outputs) });
+  await stored.write({ ...waiting, ...withOutputs(migratedStatus({ spec: release.spec, status }), outputs) });
   const message = 'the status was rebuilt from the inventory';
   if (stored.release !== release)
     report(services, release, { type: 'Normal', reason: 'StatusRestored', action: 'Reconcile', message });

@@ -3,10 +3,10 @@ import type { KubeObject } from '../../../api/object.ts';
 import type { Release, Attempt, JobRecord } from '../../../api/release.ts';
 import { conditionOf } from '../../../engine/status/conditions.ts';
 import { within } from '../../../runtime/time/clock.ts';
-import type { Halt } from '../../base/halt.ts';
-import { haltOf } from '../../base/haltOf.ts';
+import type { ReconcileError } from '../../base/reconcileError.ts';
+import { toReconcileError } from '../../base/toReconcileError.ts';
 import { testBeforeHooks, testRender } from '../applying/dryRun.ts';
-import type { Rolling } from '../health/rollout.ts';
+import type { RolloutContext } from '../health/rollout.ts';
 import { createNamespace, wantedNamespace } from '../../../apply/object/targetNamespace.ts';
 import { recordTakeover } from '../applying/versionZero.ts';
 import { storeWithWayBack } from '../rendering/wayBack.ts';
@@ -17,15 +17,15 @@ import { skipsChecks } from '../../../engine/rollout/renders.ts';
 const LONG_TEST_MS = 1_000;
 
 /** Creates the target Namespace, asks the API server whether it would accept the render, and stores the render. */
-export async function dryRun(rolling: Rolling, found: Prepared): Promise<Preparation> {
-  const { services, release, signal } = rolling.run;
+export async function dryRun(context: RolloutContext, found: Prepared): Promise<Preparation> {
+  const { services, release, signal } = context.run;
   const { attempt } = found;
   const isAtRest =
     attempt === undefined && conditionOf(release.status?.conditions, 'Ready')?.status === 'True';
   const made = !isAtRest && (await createNamespace(services.target, release, { dryRun: false, signal }));
-  const { isTested, jobs } = await sendDryRun(rolling, attempt, () => storeAttempt(rolling, found)).catch(
+  const { isTested, jobs } = await sendDryRun(context, attempt, () => storeAttempt(context, found)).catch(
     (error: unknown) => {
-      throw made === 'unknown' ? withUnknownNamespace(haltOf(error), release) : error;
+      throw made === 'unknown' ? withUnknownNamespace(toReconcileError(error), release) : error;
     },
   );
   return { ...(jobs.length > 0 && { jobs }), ...(isTested && { attempt: asTested(attempt) }) };
@@ -33,7 +33,7 @@ export async function dryRun(rolling: Rolling, found: Prepared): Promise<Prepara
 
 /** @returns `isTested`: false if the dry run is repeated after the hooks; `jobs`: see recordTakeover */
 async function sendDryRun(
-  { run, current, hooks }: Rolling,
+  { run, current, hooks }: RolloutContext,
   attempt: Attempt | undefined,
   store: () => Promise<void>,
 ): Promise<{ isTested: boolean; jobs: JobRecord[] }> {
@@ -58,9 +58,9 @@ async function sendDryRun(
 }
 
 /** Without a right in a namespace, the API server gives the same answer whether it exists or not. */
-function withUnknownNamespace(halt: Halt, release: Release): Halt {
+function withUnknownNamespace(stopError: ReconcileError, release: Release): ReconcileError {
   const name = wantedNamespace(release)?.metadata.name ?? '';
   const advice = `if the Namespace ${name} does not exist, create it: the ServiceAccount may neither read nor create it`;
-  if (halt.reason === 'AccessDenied') halt.reword((text) => `${text}\n${advice}`);
-  return halt;
+  if (stopError.reason === 'AccessDenied') stopError.reword((text) => `${text}\n${advice}`);
+  return stopError;
 }

@@ -12,17 +12,17 @@ import { strandedRun } from '../../run/strandedRun.ts';
 import { assess } from '../applying/apply.ts';
 import { compareRender } from '../drift.ts';
 import { healthReader } from '../health/health.ts';
-import { workloadsOf } from '../health/probation.ts';
-import type { Rolling } from '../health/rollout.ts';
+import { workloadsOf } from '../health/crashCheck.ts';
+import type { RolloutContext } from '../health/rollout.ts';
 import { appliedObjects, isWhollyApplied } from '../rendering/listing.ts';
 import { loadEarlier } from '../rendering/render.ts';
 
 /**
  * Records the version if it has passed by now, so that a rollback returns to it, and ends its hooks.
- * @throws Halt while a hook of it may finish
+ * @throws ReconcileError while a hook of it may finish
  */
-export async function makeWay(rolling: Rolling): Promise<void> {
-  const { run: wanted, current, attempt, jobs } = rolling;
+export async function makeWay(context: RolloutContext): Promise<void> {
+  const { run: wanted, current, attempt, jobs } = context;
   const { stranded } = wanted.stored.release.status ?? {};
   if (stranded === undefined || isAtRest(stranded) || current.next !== undefined) return;
   const run = strandedRun(wanted, stranded);
@@ -38,10 +38,14 @@ export async function makeWay(rolling: Rolling): Promise<void> {
   if (isOpen && version !== undefined && hooks.verdict === undefined)
     await proveIfHealthy(run, version, jobs);
   await hooks.makeWay({ isForced: attempt?.request?.force === true });
-  if (current.purpose === 'Sync') rolling.hooks.refuseOutdated();
+  if (current.purpose === 'Sync') context.hooks.refuseOutdated();
 }
 
-async function proveIfHealthy(run: ReleaseRun, version: CurrentRender, jobs: Rolling['jobs']): Promise<void> {
+async function proveIfHealthy(
+  run: ReleaseRun,
+  version: CurrentRender,
+  jobs: RolloutContext['jobs'],
+): Promise<void> {
   if (!isWhollyApplied(run.release, version)) return;
   await compareRender(run, version, appliedObjects(run.release, version), jobs, { isBesideNext: true });
   const { health } = assess(run, version, healthReader(run, version));

@@ -16,7 +16,7 @@ import { firstCanary } from '../evidence/canary.ts';
 import { carriedBy, inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
 import { lastRecorded, partsWith, recorderOf, ownRecord } from '../state/records.ts';
 import { planNext } from './order.ts';
-import { pauseWithoutCheckpoint } from '../../migrate/door.ts';
+import { pauseWithoutCheckpoint } from '../../migrate/migrate.ts';
 
 /**
  * Records the rollout of the wanted version: the FleetRollout, its FleetWaves, and then its state, without which nothing is updated. If

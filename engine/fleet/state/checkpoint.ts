@@ -5,7 +5,7 @@ import { jsonObjectIn } from '../../../api/json.ts';
 import { canonicalJson } from '../../objects/canonical.ts';
 import { defined } from '../../objects/value.ts';
 import { FORMAT } from '../../../api/format.ts';
-import { openedFleetCheckpoint } from '../../migrate/door.ts';
+import { migratedFleetCheckpoint } from '../../migrate/migrate.ts';
 
 // A Fleet has its decisions in an annotation too, since backups leave statuses out (docs/operation/backup.md, "What Convoy remembers").
 
@@ -80,5 +80,5 @@ export function isBeingRestored(fleet: Fleet): boolean {
 
 function checkpointOf({ metadata }: Fleet): Partial<Checkpoint> {
   const found = jsonObjectIn<Checkpoint>(metadata.annotations?.[FLEET_CHECKPOINT] ?? '{}');
-  return found?.name === metadata.name ? openedFleetCheckpoint(found) : {};
+  return found?.name === metadata.name ? migratedFleetCheckpoint(found) : {};
 }

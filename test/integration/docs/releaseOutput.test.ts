@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { API_VERSION, GROUP } from '../../../api/group.ts';
 import type { ReleaseSpec } from '../../../api/release.ts';
-import type { TroubleReason } from '../../../engine/summary/consequences.ts';
+import type { ProblemReason } from '../../../engine/summary/consequences.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { RefusingPolicy } from '../../support/admissionPolicy.ts';
 import {
@@ -92,7 +92,7 @@ async function withFinalizer(): Promise<void> {
 }
 
 /** How a Release gets each reason. A new reason does not compile without it. */
-const CAUSES: Readonly<Record<TroubleReason, () => Promise<unknown>>> = {
+const CAUSES: Readonly<Record<ProblemReason, () => Promise<unknown>>> = {
   AccessDenied: () => create(SETTINGS, { serviceAccountName: 'deployer' }),
   ApplyFailed: async () => {
     await healthy(SETTINGS);
@@ -228,7 +228,7 @@ async function print(verb: string, ...flags: string[]): Promise<string> {
 
 const why = () => print('why');
 
-test.each(Object.keys(CAUSES) as TroubleReason[])(
+test.each(Object.keys(CAUSES) as ProblemReason[])(
   'The On-call page %s shows what `release why` prints',
   async (reason) => {
     await CAUSES[reason]();

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Release } from '../../../api/release.ts';
 import { shellWord } from '../../../api/text.ts';
 import { nextStep } from '../../../client/why/whyReport.ts';
-import { endingNews } from '../../../engine/notifications/news.ts';
+import { endingNotification } from '../../../engine/notifications/ofRelease.ts';
 import { deleteCommands } from '../../../engine/status/warnings.ts';
 import { SEED } from '../../support/size.ts';
 
@@ -23,7 +23,7 @@ test('The name of a Role stays one word in the commands that Convoy advises', ()
   const key = { group: 'rbac.authorization.k8s.io', kind: 'Role', namespace: 'apps', name };
   const release = { metadata: { name: 'shop', namespace: 'apps' } } as Release;
   const edit = { ...key, paths: ["/metadata/labels/a'b"], since: '', until: '', reason: '' };
-  const [, allow = ''] = endingNews(release, edit).remedies;
+  const [, allow = ''] = endingNotification(release, edit).remedies;
   expect(wordsOf(allow)).toEqual(expect.arrayContaining([`role/${name}`, ...edit.paths]));
   expect(wordsOf(nextStep({ key }))).toContain(name);
   expect(wordsOf(deleteCommands([key]).join(''))).toContain(`role.${key.group}/${name}`);

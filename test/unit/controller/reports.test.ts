@@ -1,9 +1,9 @@
 import { setTimeout as elapse } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { WriteTurns } from '../../../controller/reports/writeTurns.ts';
+import { WriteRateLimiter } from '../../../controller/reports/writeRateLimiter.ts';
 
 test('10,000 members whose outbox changes at every sample cause at most 1 status write/s, longest outdated first', async () => {
-  const turns = new WriteTurns();
+  const turns = new WriteRateLimiter();
   const members = Array.from({ length: 10_000 }, (_, number) => ({ number }));
   const written: number[] = [];
   const sample = (): void => {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { keyString } from '../../../api/object.ts';
-import { openedEntries } from '../../../engine/migrate/door.ts';
-import { NO_SURROUNDINGS } from '../../../engine/prune/snapshot.ts';
-import { decideLeaving } from '../../../engine/prune/verdict.ts';
+import { migratedEntries } from '../../../engine/migrate/migrate.ts';
+import { EMPTY_CLUSTER_SNAPSHOT } from '../../../engine/prune/snapshot.ts';
+import { decidePrune } from '../../../engine/prune/verdict.ts';
 
 const at = new Date(0).toISOString();
 const NAMESPACE: InventoryEntry = {
@@ -18,8 +18,8 @@ test.each([
 ])(
   'A Namespace that has waited as data in format %i, and no longer counts as data, gets %s',
   (format, expected) => {
-    const verdicts = decideLeaving(openedEntries([NAMESPACE], [{ format }]), {
-      ...NO_SURROUNDINGS,
+    const verdicts = decidePrune(migratedEntries([NAMESPACE], [{ format }]), {
+      ...EMPTY_CLUSTER_SNAPSHOT,
       release: { metadata: { name: 'app' }, spec: { syncPolicy: { prune: { orphaned: true } } } },
       ...{ manifests: [], relatives: [], asked: new Set([keyString(NAMESPACE)]), limitMs: 0, now: 1000 },
     });

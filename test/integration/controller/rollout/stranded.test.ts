@@ -46,7 +46,7 @@ const OBSTACLES = {
   WaitingForSync: { ...FIX, syncPolicy: { mode: 'Manual' } },
   WaitingForDependency: { ...FIX, syncPolicy: { dependsOn: [{ name: 'missing' }] } },
 };
-type Obstacle = keyof typeof OBSTACLES;
+type Blocker = keyof typeof OBSTACLES;
 
 async function install(policy: object) {
   await releases.create({
@@ -58,11 +58,11 @@ async function install(policy: object) {
   await releases.until(rolloutIs('Succeeded'));
 }
 
-async function strand(bad: keyof typeof BAD, obstacle: Obstacle, policy: object = {}) {
+async function strand(bad: keyof typeof BAD, blocker: Blocker, policy: object = {}) {
   await install(policy);
   await BAD[bad]();
-  await releases.patch({ spec: OBSTACLES[obstacle] });
-  return await releases.ready(obstacle);
+  await releases.patch({ spec: OBSTACLES[blocker] });
+  return await releases.ready(blocker);
 }
 
 const deadline = (time: string) => releases.patch({ spec: { healthAssessment: { deadline: time } } });
@@ -73,17 +73,17 @@ const rolledBack = () =>
   );
 
 const CASES = (Object.keys(BAD) as (keyof typeof BAD)[]).flatMap((bad) =>
-  (Object.keys(OBSTACLES) as Obstacle[]).map((obstacle) => [bad, obstacle] as const),
+  (Object.keys(OBSTACLES) as Blocker[]).map((blocker) => [bad, blocker] as const),
 );
 
 test.each(someOf(CASES, { short: 2, long: CASES.length }))(
   'A version that %s goes back at its deadline despite %s, and a fix follows',
-  async (bad, obstacle) => {
-    const before = await strand(bad, obstacle);
+  async (bad, blocker) => {
+    const before = await strand(bad, blocker);
     expect(await running()).toBe(2);
 
     await deadline('1ms');
-    await releases.ready(obstacle);
+    await releases.ready(blocker);
     expect(await running()).toBe(1);
 
     const back = await rolledBack();
@@ -94,7 +94,7 @@ test.each(someOf(CASES, { short: 2, long: CASES.length }))(
       unfinished: [{ outcome: 'RolledBack', next: { renderRef: good } }],
     });
     expect(back.status?.hooks).toEqual(before.status?.hooks);
-    expect(condition(back, 'Ready')).toMatchObject({ status: 'False', reason: obstacle });
+    expect(condition(back, 'Ready')).toMatchObject({ status: 'False', reason: blocker });
     expect(condition(back, 'Ready')?.message).toContain(`rolled back to ${good ?? ''}`);
     await releases.event('Warning', 'RolledBack', 'did not become healthy');
     await expect.poll(() => releases.find('configmaps/added')).toBeUndefined();
@@ -124,8 +124,8 @@ test('With stranded: Keep it fails and stays, until that setting is removed', as
 test.each(['RenderFailed', 'DryRunFailed'] as const)(
   'One that becomes healthy in time stays despite %s',
   LONG_ONLY,
-  async (obstacle) => {
-    const { status: { lastSuccessful } = {} } = await strand('is not ready', obstacle);
+  async (blocker) => {
+    const { status: { lastSuccessful } = {} } = await strand('is not ready', blocker);
     const pods = `/api/v1/namespaces/${releases.namespace}/pods`;
     const { metadata } = await releases.cluster.api.waitFor(pods, (pod) =>
       JSON.stringify(pod.metadata).includes('"unready"'),
@@ -148,9 +148,9 @@ test(
   LONG_ONLY,
   async () => {
     const { status } = await strand('waits at a gate', 'RenderFailed');
-    for (const obstacle of ['DryRunFailed', 'RenderFailed'] as const) {
-      await releases.patch({ spec: OBSTACLES[obstacle] });
-      await releases.ready(obstacle);
+    for (const blocker of ['DryRunFailed', 'RenderFailed'] as const) {
+      await releases.patch({ spec: OBSTACLES[blocker] });
+      await releases.ready(blocker);
     }
     await releases.restartController();
     const startedAt = status?.rollout?.startedAt ?? '';
@@ -208,14 +208,14 @@ test(
 test.each(['RenderFailed', 'DryRunFailed'] as const)(
   'With %s, a healthy version goes back if its test fails',
   LONG_ONLY,
-  async (obstacle) => {
+  async (blocker) => {
     await install({});
     await releases.inline(documents(sourceOf(web(2)), hookYaml('check', 'postSync', { delay: '1h' })));
     await untilJobExists(releases, 'check');
-    await releases.patch({ spec: OBSTACLES[obstacle] });
-    await releases.ready(obstacle);
+    await releases.patch({ spec: OBSTACLES[blocker] });
+    await releases.ready(blocker);
     await deadline('1ms');
-    await releases.ready(obstacle);
+    await releases.ready(blocker);
     expect(await running()).toBe(2);
 
     await releases.cluster.kubectl('delete', 'jobs', '--all', '-n', releases.namespace);

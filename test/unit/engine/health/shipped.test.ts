@@ -4,7 +4,7 @@ import { usesRuleSets } from '../../../../engine/health/shipped.ts';
 import { decideRollout } from '../../../../engine/rollout/decide.ts';
 import { rollbackTarget } from '../../../../engine/rollout/rollout.ts';
 import { DEGRADED, rolloutOf, situationOf, V1, V2 } from '../rollout/support.ts';
-import { openedStatus } from '../../../../engine/migrate/door.ts';
+import { migratedStatus } from '../../../../engine/migrate/migrate.ts';
 
 const statusOf = (state: string, lastHealthy: string | undefined, more = {}): object => ({
   rollout: { state, renderRef: V2, ...more },
@@ -28,7 +28,7 @@ test.each([
   ],
 ])('whether a Release %s uses rule sets', (_, healthAssessment, status, uses) => {
   const stored = { spec: { source: {}, healthAssessment }, status } as Release;
-  expect(usesRuleSets({ ...stored, status: openedStatus(stored) })).toBe(uses);
+  expect(usesRuleSets({ ...stored, status: migratedStatus(stored) })).toBe(uses);
 });
 
 test.each([

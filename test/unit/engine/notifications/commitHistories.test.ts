@@ -1,7 +1,7 @@
 // The statuses of commits after whole reconciles, whose statuses the real rules compute.
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
-import { withNews } from '../../../../engine/notifications/news.ts';
+import { withNotifications } from '../../../../engine/notifications/ofRelease.ts';
 import { statusOf } from '../../../../engine/status/statusOf.ts';
 
 const renderOf = (letter: string) => ({
@@ -42,7 +42,8 @@ function statesAfter(steps: readonly object[]) {
   const spec = { source: { git: { url: '' } }, healthAssessment: {}, notifications };
   const release = { metadata: { name: 'app', generation: 1 }, spec } as Release;
   const now = new Date(0);
-  for (const step of steps) release.status = withNews(release, statusOf(release, step, now), now).status;
+  for (const step of steps)
+    release.status = withNotifications(release, statusOf(release, step, now), now).status;
   return Object.fromEntries(
     (release.status?.commits ?? []).map(({ commit, state }) => [commit.charAt(0), state]),
   );
@@ -58,19 +59,19 @@ const OBSTACLES = [
 
 test.for(OBSTACLES)(
   'A commit that goes on running behind %s fails and recovers with its objects',
-  (obstacle) => {
+  (blocker) => {
     const steps: object[] = [first('AllHealthy')];
     const states = ['Progressing', 'Degraded', 'Progressing', 'AllHealthy'].map((health) => {
-      steps.push(second(obstacle, health));
+      steps.push(second(blocker, health));
       return statesAfter(steps)['a'];
     });
     expect(states).toEqual(['Succeeded', 'Failed', 'Failed', 'Succeeded']);
   },
 );
 
-test.for(OBSTACLES)('Healthy objects behind %s do not clear a failed hook', (obstacle) => {
+test.for(OBSTACLES)('Healthy objects behind %s do not clear a failed hook', (blocker) => {
   const failed = { ...first('AllHealthy'), ...stop('HookFailed', 'PostSync') };
-  const later = ['Degraded', 'AllHealthy'].map((health) => second(obstacle, health));
+  const later = ['Degraded', 'AllHealthy'].map((health) => second(blocker, health));
   expect(statesAfter([failed, ...later])['a']).toBe('Failed');
 });
 
@@ -79,7 +80,7 @@ test.for([['ClusterUnavailable', 'Cluster'], ['Suspended'], ['Deleting']])(
   ([reason = '', stage]) => {
     const histories = ['AllHealthy', 'Progressing', 'Degraded'].flatMap((health) => [
       [first(health)],
-      ...OBSTACLES.map((obstacle) => [first(health), second(obstacle, health)]),
+      ...OBSTACLES.map((blocker) => [first(health), second(blocker, health)]),
     ]);
     for (const steps of histories) {
       const interrupted = [...steps, stop(reason, stage)];

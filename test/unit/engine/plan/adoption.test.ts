@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ADOPTION_POLICY, type AdoptionPolicy } from '../../../../api/annotations.ts';
-import { adoptionObstacle } from '../../../../engine/plan/existence.ts';
+import { adoptionConflict } from '../../../../engine/plan/existence.ts';
 
 const OTHER = { name: 'b', namespace: 'apps' };
 
@@ -17,11 +17,11 @@ test.each<
   ['Never', { isOurs: true }, undefined],
 ])(
   'The policy %s is applied correctly to an existing object with %j',
-  (adoptionPolicy, { isOurs, owner, liveSaysAlways = false }, obstacle) => {
+  (adoptionPolicy, { isOurs, owner, liveSaysAlways = false }, blocker) => {
     const annotations = liveSaysAlways ? { [ADOPTION_POLICY]: 'Always' } : {};
     const live = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', annotations } };
-    const found = adoptionObstacle({ adoptionPolicy, live, isOurs, owner });
-    if (obstacle === undefined) expect(found).toBeUndefined();
-    else expect(found).toMatch(obstacle);
+    const found = adoptionConflict({ adoptionPolicy, live, isOurs, owner });
+    if (blocker === undefined) expect(found).toBeUndefined();
+    else expect(found).toMatch(blocker);
   },
 );

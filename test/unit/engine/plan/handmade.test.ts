@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { ownerLabels } from '../../../../api/ownership.ts';
-import { handmadeKeys, isMadeSince } from '../../../../engine/plan/lostKeys.ts';
+import { unmanagedKeys, isMadeSince } from '../../../../engine/plan/lostKeys.ts';
 import { objectsOfPlan, planOf } from '../../../../engine/plan/plan.ts';
 
 const secret = (password: string, metadata: object = {}): KubeObject => ({
@@ -31,7 +31,7 @@ test.each<[string, KubeObject, KubeObject, string[]]>([
   ['allowed on the cluster', secret('new'), secret('old', annotated('adoption-policy', 'Always')), []],
   ['that is never updated', secret('new', annotated('update-policy', 'Once')), BY_HAND, []],
 ])('The adoption of a Secret %s', (_, wanted, live, lost) => {
-  expect(objectsOfPlan(planOf([wanted])).flatMap((planned) => handmadeKeys(planned, live))).toEqual(lost);
+  expect(objectsOfPlan(planOf([wanted])).flatMap((planned) => unmanagedKeys(planned, live))).toEqual(lost);
 });
 
 test('Going back leaves a Secret alone that was made since, but not one that was only replaced', () => {

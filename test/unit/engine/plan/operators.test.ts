@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withSteered } from '../../../../engine/drift/steered.ts';
+import { withExternallyManaged } from '../../../../engine/drift/externallyManaged.ts';
 import { operatedIn } from '../../../../engine/plan/operators.ts';
 
 const object = (group: string, kind: string, rest: object, metadata = {}) => ({
@@ -78,8 +78,10 @@ test.each([
     sent: nodes({ os: 'linux', ...PARKED }),
   },
 ])('$id keeps only what a $by.kind has set', ({ id, by, rendered, live, sent }) => {
-  const { steered = [] } = operatedIn([by]).get(id) ?? {};
-  expect(withSteered({ spec: rendered }, { spec: live }, steered)).toEqual({ spec: sent });
+  const { externallyManaged = [] } = operatedIn([by]).get(id) ?? {};
+  expect(withExternallyManaged({ spec: rendered }, { spec: live }, externallyManaged)).toEqual({
+    spec: sent,
+  });
 });
 
 const validator = (name: string) =>

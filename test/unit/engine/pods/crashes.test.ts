@@ -4,7 +4,7 @@ import { cannotStart, crashLoopOf } from '../../../../engine/pods/crashes.ts';
 import { podGroups, podGroupText } from '../../../../engine/pods/podGroups.ts';
 import type { ContainerStatus, Pod } from '../../../../engine/pods/podStatus.ts';
 import { isPodOf, isReadyAtStart, newRevisionOf } from '../../../../engine/pods/workload.ts';
-import { crashingPods, type Trial } from '../../../../engine/rollout/probation.ts';
+import { crashingPods, type CrashCheck } from '../../../../engine/rollout/baking.ts';
 
 const NOW = Date.parse('2026-03-01T12:00:00Z');
 const ago = (seconds: number): string => new Date(NOW - seconds * 1000).toISOString();
@@ -69,9 +69,15 @@ test.for<[string, Pod, boolean]>([
   expect(crashLoopOf(of, NOW) !== undefined).toBe(isCrashing);
 });
 
-const TRIAL: Trial = { renderRef: 'v2', previous: undefined, since: NOW - 90_000, dueAt: NOW, isLast: true };
+const TRIAL: CrashCheck = {
+  renderRef: 'v2',
+  previous: undefined,
+  since: NOW - 90_000,
+  dueAt: NOW,
+  isLast: true,
+};
 
-test.for<[string, Pod[], Partial<Trial> & { isChanged?: boolean }, number]>([
+test.for<[string, Pod[], Partial<CrashCheck> & { isChanged?: boolean }, number]>([
   ['pods of a changed template', [pod(BACKS_OFF, { age: 999 })], { isChanged: true }, 1],
   ['pods that a restart has brought', [pod(BACKS_OFF)], {}, 1],
   ['more pods of a template that ran before', [pod(BACKS_OFF), pod(runs(0, 999), { age: 999 })], {}, 0],

@@ -6,7 +6,7 @@ import { steadySecretsAmong } from '../../../../engine/chart/steadySecrets.ts';
 import { isKept } from '../../../../engine/objects/otherAnnotations.ts';
 import { dataBehind, isGenerated, otherWritersOf } from '../../../../engine/prune/data.ts';
 import { NEVER } from '../../../../api/limits.ts';
-import { openedEntries } from '../../../../engine/migrate/door.ts';
+import { migratedEntries } from '../../../../engine/migrate/migrate.ts';
 
 const objectOf = (apiVersion: string, kind: string, metadata: object = {}, more: object = {}) =>
   ({ apiVersion, kind, metadata: { name: 'x', ...metadata }, ...more }) as KubeObject;
@@ -103,7 +103,7 @@ test.each<[Leaving['wait'], string | undefined]>([
   [{ for: 'Workload', why: '' }, undefined],
 ])('The wait %j of an earlier format lasts at least until %s, and is read once', (wait, notBefore) => {
   const child = entryOf('Release', { at: END, wait: { for: 'Grace', why: '', until: END } });
-  const read = openedEntries([entryOf('Secret', { at: END, ...(wait && { wait }) }), child], [{}]);
+  const read = migratedEntries([entryOf('Secret', { at: END, ...(wait && { wait }) }), child], [{}]);
   expect(read[0]?.leaving).toEqual({ at: END, wait, generated: true, notBefore });
-  expect(openedEntries(read, [{}])).toEqual(read);
+  expect(migratedEntries(read, [{}])).toEqual(read);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Leaving } from '../../../../api/inventory.ts';
 import { keyString } from '../../../../api/object.ts';
-import { type GuardedPod, NO_SURROUNDINGS } from '../../../../engine/prune/snapshot.ts';
-import { decideLeaving } from '../../../../engine/prune/verdict.ts';
+import { type GuardedPod, EMPTY_CLUSTER_SNAPSHOT } from '../../../../engine/prune/snapshot.ts';
+import { decidePrune } from '../../../../engine/prune/verdict.ts';
 
 const at = new Date(0).toISOString();
 const DATABASE = { group: 'postgresql.cnpg.io', kind: 'Cluster', namespace: 'apps', name: 'db', uid: 'db' };
@@ -29,8 +29,8 @@ function verdictOnPolicy({ pods, wait, grace, isDeleted = false }: Case) {
     { ...DATABASE, leaving: { at } },
     { ...POLICY, leaving: { at, ...(wait && { wait }) } },
   ];
-  const verdict = decideLeaving(entries, {
-    ...NO_SURROUNDINGS,
+  const verdict = decidePrune(entries, {
+    ...EMPTY_CLUSTER_SNAPSHOT,
     release: {
       metadata: { name: 'app', ...(isDeleted && { deletionTimestamp: at }) },
       spec: { syncPolicy: { prune: { orphaned: true, ...(grace && { grace }) } } },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { keyString, type KubeObject } from '../../../../api/object.ts';
-import { needsMark } from '../../../../engine/prune/handmade.ts';
+import { needsMark } from '../../../../engine/prune/unmanaged.ts';
 import { asUser, isOver } from '../../../../engine/prune/users.ts';
 
 const objectOf = (type: string, more: object = {}, metadata: object = {}): KubeObject => {

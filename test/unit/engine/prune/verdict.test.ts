@@ -3,11 +3,11 @@ import { DELETE_DATA, PRUNE_CONFIRMED } from '../../../../api/annotations.ts';
 import type { Leaving } from '../../../../api/inventory.ts';
 import { keyString } from '../../../../api/object.ts';
 import { confirmationOf, type Consent } from '../../../../engine/prune/confirmation.ts';
-import { NO_SURROUNDINGS, type Relative, type User } from '../../../../engine/prune/snapshot.ts';
+import { EMPTY_CLUSTER_SNAPSHOT, type Relative, type User } from '../../../../engine/prune/snapshot.ts';
 import type { Data } from '../../../../engine/prune/data.ts';
-import type { LeavingVerdict } from '../../../../engine/prune/hold.ts';
+import type { PruneVerdict } from '../../../../engine/prune/hold.ts';
 import { NEVER } from '../../../../api/limits.ts';
-import { decideLeaving, isWorthAsking, waitBeside } from '../../../../engine/prune/verdict.ts';
+import { decidePrune, isWorthAsking, waitBeside } from '../../../../engine/prune/verdict.ts';
 
 const LIMIT = 600_000;
 const GRACE = 3_600_000;
@@ -97,21 +97,30 @@ interface Case {
   leaving?: Partial<Leaving>;
   data?: Partial<Record<Name, Data>>;
   grace?: '0s' | '1h';
-  spared?: Name[];
+  excludedFromPrune?: Name[];
   now?: number;
   is?: Flag[];
 }
 
 function decide(names: Name[], given: Case) {
-  const { relatives = [], users = [], leaving, data = {}, grace, spared = [], now = 0, is = [] } = given;
+  const {
+    relatives = [],
+    users = [],
+    leaving,
+    data = {},
+    grace,
+    excludedFromPrune = [],
+    now = 0,
+    is = [],
+  } = given;
   const entries = names.map((name) => ({ ...KEYS[name], uid: name, leaving: { at: timeOf(0), ...leaving } }));
   const [consent] = is.flatMap((flag) => CONSENTS[flag] ?? []);
   const confirmed = consent === undefined ? [] : entries.map((entry) => confirmationOf(entry, consent));
   const isDeleted = is.includes('deleted') || is.includes('deleted by its parent');
   const confirm = is.includes('listed') ? ['persistentvolumeclaim'] : [];
   const claim = { key: KEYS.claim, owners: is.includes('owned claim') ? ['workload'] : [] };
-  return decideLeaving(entries, {
-    ...NO_SURROUNDINGS,
+  return decidePrune(entries, {
+    ...EMPTY_CLUSTER_SNAPSHOT,
     release: {
       metadata: {
         ...{ name: 'app', uid: 'own' },
@@ -134,7 +143,7 @@ function decide(names: Name[], given: Case) {
     unseen: new Set(is.includes('unseen') ? ['apps'] : []),
     claims: is.includes('no claim') ? [] : [claim],
     data: new Map(Object.entries(data).map(([name, kind]) => [keyString(KEYS[name as Name]), kind])),
-    spared: setOf(...spared),
+    excludedFromPrune: setOf(...excludedFromPrune),
     successors: new Map(
       is.includes('replaced by a resource') || is.includes('has a namesake')
         ? [
@@ -154,7 +163,7 @@ const DATABASE = { ...CLAIM, secret: 'Secret' } as const;
 const BEGUN = { graceFrom: timeOf(0) };
 const OVER = { grace: '1h', leaving: BEGUN, now: GRACE } as const;
 
-const wordOf = (verdict: LeavingVerdict) => (verdict.is === 'wait' ? verdict.wait.for : verdict.is);
+const wordOf = (verdict: PruneVerdict) => (verdict.is === 'wait' ? verdict.wait.for : verdict.is);
 const wordsFor = (names: Name[], given: Case) => [...decide(names, given).values()].map(wordOf);
 
 describe.each<[string, [Case, string, string][]]>([
@@ -251,7 +260,7 @@ describe.each<[string, [Case, string, string][]]>([
       [{ data: DATABASE, ...OVER, is: ['listed'] }, 'Grace', 'Grace'],
       [{ data: DATABASE, ...OVER, users: ['of the claim'] }, 'Claim', 'Workload'],
       [{ data: DATABASE, users: ['of the claim'], is: ['confirmed'] }, 'Claim', 'Workload'],
-      [{ data: DATABASE, ...OVER, spared: ['claim'] }, 'Claim', 'go'],
+      [{ data: DATABASE, ...OVER, excludedFromPrune: ['claim'] }, 'Claim', 'go'],
       [{ data: DATABASE, ...OVER, is: ['unseen'] }, 'Claim', 'Answer'],
       [{ data: DATABASE, is: ['deleted', 'listed'] }, 'leave', 'leave'],
       [{ data: DATABASE, is: ['deleted', 'listed'], now: LIMIT }, 'leave', 'leave'],
@@ -283,8 +292,8 @@ describe.each<[string, [Case, string, string][]]>([
 });
 
 test.each<[Name[], Case, string[]]>([
-  [['claim'], { spared: ['workload'] }, ['go', 'Workload', 'Workload']],
-  [['claim'], { spared: ['workload'], is: ['deleted'] }, ['go', 'leave', 'leave']],
+  [['claim'], { excludedFromPrune: ['workload'] }, ['go', 'Workload', 'Workload']],
+  [['claim'], { excludedFromPrune: ['workload'], is: ['deleted'] }, ['go', 'leave', 'leave']],
   // The claim is of a template.
   [[], OVER, ['go', 'Claim']],
   [[], { is: ['confirmed'] }, ['go', 'Claim']],

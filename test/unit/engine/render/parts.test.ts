@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CHART_HOOK, HOOK, KEPT_FOR_CLAIMS, RELEASE_LABEL } from '../../../../api/annotations.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import { areOfAnotherTool, findingsOf, verdictOf, whyUpgrade } from '../../../../engine/chart/findings.ts';
-import { partsIn, soughtAmong } from '../../../../engine/chart/parts.ts';
+import { partsIn, queriesAmong } from '../../../../engine/chart/parts.ts';
 
 const labels = { app: 'shop' };
 const objectOf = (kind: string, name: string, metadata = {}, rest = {}): KubeObject => ({
@@ -36,7 +36,7 @@ const left = (one: KubeObject) =>
 const database = { ...objectOf('Database', 'db'), apiVersion: 'example.com/v1' };
 
 const find = (live: KubeObject[], { render = ALL, hasRecord = false } = {}) =>
-  findingsOf(partsIn(soughtAmong(render, 'a'), 'a'), live, { name: 'app', hasRecord });
+  findingsOf(partsIn(queriesAmong(render, 'a'), 'a'), live, { name: 'app', hasRecord });
 
 test.each<[string, string | undefined, KubeObject[], { hasRecord?: boolean; render?: KubeObject[] }]>([
   ['nothing', undefined, [], {}],

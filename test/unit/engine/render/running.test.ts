@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findingsOf } from '../../../../engine/chart/findings.ts';
-import { isRunning, MARKED_REVISION, revisionOf, soughtIn } from '../../../../engine/chart/running.ts';
+import { isRunning, MARKED_REVISION, revisionOf, queriesIn } from '../../../../engine/chart/running.ts';
 
 const object = (data: object, metadata = {}) => ({
   apiVersion: 'v1',
@@ -21,7 +21,7 @@ test.each([
 ])(
   'Whether a ConfigMap shows the installation of a chart without workloads if %s',
   (_, metadata, expected) => {
-    const sought = soughtIn(output(object({}, { labels: { app: 'shop' } })), 'apps');
+    const sought = queriesIn(output(object({}, { labels: { app: 'shop' } })), 'apps');
     const { workload } = findingsOf(sought, [object({}, metadata)], { name: 'app', hasRecord: false });
     expect(workload !== undefined).toBe(expected);
   },

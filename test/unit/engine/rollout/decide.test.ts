@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { asksForTarget, beginApply, decideRollout } from '../../../../engine/rollout/decide.ts';
-import type { Situation } from '../../../../engine/rollout/rollout.ts';
+import type { DecisionInput } from '../../../../engine/rollout/rollout.ts';
 import {
   ALL_HEALTHY,
   DEADLINE,
@@ -15,7 +15,7 @@ import {
   V3,
 } from './support.ts';
 
-type Row = readonly [what: string, changes: Partial<Situation>, outcome: string];
+type Row = readonly [what: string, changes: Partial<DecisionInput>, outcome: string];
 
 const early = { now: NOW - 1 };
 const none = { none: 'no render of this Release has been healthy before' };
@@ -312,7 +312,7 @@ describe('With a pin,', () => {
 });
 
 describe('The message of a rollout', () => {
-  const messageOf = (changes: Partial<Situation>): string | undefined =>
+  const messageOf = (changes: Partial<DecisionInput>): string | undefined =>
     decideRollout(situationOf({ health: DEGRADED, ...changes })).rollout?.message;
   const unhealthy = 'apps/Deployment web in shop (Degraded: it crashes)';
 
@@ -342,13 +342,13 @@ describe('The message of a rollout', () => {
 });
 
 describe('The next decision about a rollout is due', () => {
-  const lookIn = (changes: Partial<Situation>): number | undefined => {
+  const lookIn = (changes: Partial<DecisionInput>): number | undefined => {
     const { now, ...others } = situationOf(changes);
     const { requeueAt } = decideRollout({ now, ...others });
     return requeueAt === undefined ? undefined : requeueAt - now;
   };
 
-  test.each<readonly [string, Partial<Situation>, number | undefined]>([
+  test.each<readonly [string, Partial<DecisionInput>, number | undefined]>([
     ['after 10 s for a new render', { renderRef: V3 }, 10_000],
     ['at the deadline', { now: NOW - 4000, health: DEGRADED }, 4000],
     ['after 10 s if the deadline has passed', { now: NOW + 1000 }, 10_000],
@@ -369,7 +369,7 @@ describe('The next decision about a rollout is due', () => {
 });
 
 describe('The render store is queried for the last healthy render', () => {
-  test.each<readonly [string, Partial<Situation>, boolean]>([
+  test.each<readonly [string, Partial<DecisionInput>, boolean]>([
     ['if the deadline has passed', { health: DEGRADED }, true],
     ['if a failed wave causes a rollback', { rollback: 'OnWaveFailure', waveFailure: 'x', ...early }, true],
     ['if a wave fails after the deadline', { waveFailure: 'x', health: DEGRADED }, true],

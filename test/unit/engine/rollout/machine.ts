@@ -5,7 +5,7 @@ import {
   rollbackTarget,
   type Rollout,
   type RolloutHealth,
-  type Situation,
+  type DecisionInput,
 } from '../../../../engine/rollout/rollout.ts';
 import { healthOf, MINUTE, NOW } from './support.ts';
 import { type RollbackPolicy } from '../../../../engine/objects/policy.ts';
@@ -30,7 +30,7 @@ export interface Step {
 export class Machine {
   source = 1;
   rollback: RollbackPolicy | undefined = 'OnReleaseFailure';
-  mode: Situation['mode'] = 'Automatic';
+  mode: DecisionInput['mode'] = 'Automatic';
   pin: number | undefined;
   isForced = false;
   isAsked = false;
@@ -101,7 +101,7 @@ export class Machine {
     return situation.health;
   }
 
-  #decide(situation: Situation): ReturnType<typeof decideRollout> {
+  #decide(situation: DecisionInput): ReturnType<typeof decideRollout> {
     if (!asksForTarget(situation)) return decideRollout(situation);
     const found = rollbackTarget(this.lastHealthy, situation.renderRef);
     const isHeld = 'none' in found || this.held.has(found.renderRef);
@@ -113,9 +113,9 @@ export class Machine {
 
   #situation(
     renderRef: string,
-    flags: Pick<Situation, 'isForced' | 'wasPinned' | 'isPinned'>,
+    flags: Pick<DecisionInput, 'isForced' | 'wasPinned' | 'isPinned'>,
     waveFailure?: string,
-  ): Situation {
+  ): DecisionInput {
     return {
       ...flags,
       rollback: this.rollback,

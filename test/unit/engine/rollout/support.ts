@@ -1,5 +1,5 @@
 import type { RolloutDecision } from '../../../../engine/rollout/decide.ts';
-import type { Rollout, RolloutHealth, Situation } from '../../../../engine/rollout/rollout.ts';
+import type { Rollout, RolloutHealth, DecisionInput } from '../../../../engine/rollout/rollout.ts';
 
 export const [V1, V2, V3] = [ref('1'), ref('2'), ref('3')];
 export const NOW = Date.parse('2026-05-01T12:00:00Z');
@@ -37,7 +37,7 @@ export function rolloutOf(state: Rollout['state'], changes: Partial<Rollout> = {
  * Returns a running rollout of V2 whose deadline has just passed. V1 was healthy and is stored; the health of V2 is
  * unknown.
  */
-export function situationOf(changes: Partial<Situation> = {}): Situation {
+export function situationOf(changes: Partial<DecisionInput> = {}): DecisionInput {
   return {
     rollback: 'OnReleaseFailure',
     deadlineMs: DEADLINE,

@@ -5,7 +5,7 @@ import type { Change } from '../../../../engine/sets/record.ts';
 import { omit } from '../../../../engine/objects/value.ts';
 import { HOUR } from '../fleet/server.ts';
 import { images, running } from './running.ts';
-import { openedRecord } from '../../../../engine/migrate/door.ts';
+import { migratedRecord } from '../../../../engine/migrate/migrate.ts';
 
 /** `web` has gone back from 2, and its source has 3. Staging and eu have got that, and us has not. */
 async function upgraded(ofEu: object, ofUs: object) {
@@ -25,7 +25,7 @@ async function upgraded(ofEu: object, ofUs: object) {
     { ...change, wanted: wantedBy('web.eu'), ...ofEu },
     { ...change, state: 'Stopped', wanted: wantedBy('web.us'), held: wantedBy('web.us'), ...ofUs },
   ];
-  world.record = openedRecord(
+  world.record = migratedRecord(
     { ...omit(world.record, 'staging', 'ownAccounts'), changes: changes as Change[] },
     '',
   );

@@ -5,7 +5,7 @@ import { HOUR, MINUTE, START } from '../fleet/server.ts';
 import { FLEET, WITH_APPROVAL } from './addOns.ts';
 import { type Files, Repository } from './repository.ts';
 import { images, running, WHILE_SOAKING } from './running.ts';
-import { openedRecord } from '../../../../engine/migrate/door.ts';
+import { migratedRecord } from '../../../../engine/migrate/migrate.ts';
 
 describe.each([
   ['after the deadline', 5 * MINUTE],
@@ -98,7 +98,7 @@ describe('After going back', () => {
         const { record } = set.world;
         set.world.record =
           record &&
-          openedRecord(
+          migratedRecord(
             {
               ...omit(record, 'waysBack', ...(format === '5' ? (['returning', 'orphans'] as const) : [])),
               ...fields,

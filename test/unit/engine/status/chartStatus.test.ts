@@ -3,7 +3,7 @@ import type { ReleaseStatus } from '../../../../api/release.ts';
 import { defined } from '../../../../engine/objects/value.ts';
 import { chartStatusOf, knownRender } from '../../../../engine/status/chartStatus.ts';
 import { asksCluster, helmActionOf, withoutInstallation } from '../../../../engine/status/installation.ts';
-import { openedStatus } from '../../../../engine/migrate/door.ts';
+import { migratedStatus } from '../../../../engine/migrate/migrate.ts';
 
 const render = (revision: number) => ({ input: `in-${revision}`, revision, renderRef: `ref-${revision}` });
 const record = (revision: number) => ({ renderRef: `ref-${revision}`, revision: '', at: '' });
@@ -76,7 +76,7 @@ test.each([
 test.each([{ lastSuccessful: record(1) }, { lastAttempted: record(1) }])(
   'A chart from before `status.chart` keeps revision 1 and all its hooks: %#',
   (stored) => {
-    const status = openedStatus({ spec: { source: {}, content: { type: 'helm' } }, status: stored });
+    const status = migratedStatus({ spec: { source: {}, content: { type: 'helm' } }, status: stored });
     const known = knownRender(status, { input: 'any', formerInputs: [] });
     const { revision, hooks, format } = helmActionOf(
       status,

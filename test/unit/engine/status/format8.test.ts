@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
-import { changedDefaults, openedStatus } from '../../../../engine/migrate/door.ts';
+import { changedDefaults, migratedStatus } from '../../../../engine/migrate/migrate.ts';
 import { prunesAlready } from '../../../../engine/prune/verdict.ts';
 import { confirmNewDefaults } from '../../../../plugin/install/newDefaults.ts';
 
@@ -28,8 +28,8 @@ test.each([
   ['apps/Deployment web in apps (Unknown: paused: set spec.paused to false to continue the rollout)', 'a'],
 ])('At the upgrade, a version has hung or not if it waits for %s', (unhealthy, hungRender) => {
   const conditions = [{ type: 'Healthy', message: `1 of 2 objects healthy: ${unhealthy}` }];
-  expect(openedStatus(releaseOf({}, { ...RAN, conditions, format: 8 })).hungRender).toBe(hungRender);
-  expect(openedStatus(releaseOf({}, { ...RAN, conditions, format: 9 })).hungRender).toBeUndefined();
+  expect(migratedStatus(releaseOf({}, { ...RAN, conditions, format: 8 })).hungRender).toBe(hungRender);
+  expect(migratedStatus(releaseOf({}, { ...RAN, conditions, format: 9 })).hungRender).toBeUndefined();
 });
 
 const pruning = (orphaned: boolean) => ({ syncPolicy: { prune: { orphaned } } });

@@ -5,7 +5,7 @@ import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import { stoppedBefore } from '../../../../engine/fleet/state/checkpoint.ts';
 import { isOutage } from '../../../../engine/fleet/state/outage.ts';
 import { isRollbackAhead } from '../../../../engine/objects/verdicts.ts';
-import { openedStatus } from '../../../../engine/migrate/door.ts';
+import { migratedStatus } from '../../../../engine/migrate/migrate.ts';
 import { failedJobOf } from '../../../../engine/summary/failedJob.ts';
 import { before, condition, digest, release } from '../../plugin/release.ts';
 
@@ -32,7 +32,7 @@ test.each([
       ),
     ],
   });
-  const read = { ...stored, status: openedStatus(stored) };
+  const read = { ...stored, status: migratedStatus(stored) };
   expect([isRollbackAhead(read), failedJobOf(read)?.name, read.status.drift]).toEqual(wanted);
 });
 

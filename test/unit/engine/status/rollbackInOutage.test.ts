@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Release, ReleaseStatus } from '../../../../api/release.ts';
-import { type ReleaseNews, withNews } from '../../../../engine/notifications/news.ts';
+import { type ReleaseNotification, withNotifications } from '../../../../engine/notifications/ofRelease.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
 import { conditionOf } from '../../../../engine/status/conditions.ts';
 import type { Progress } from '../../../../engine/status/progress.ts';
@@ -36,9 +36,12 @@ const ROLLBACK: Progress = {
   rolloutFailure: WHY,
 };
 
-function inOutage(before: ReleaseStatus, found: Progress): { status: ReleaseStatus; news: ReleaseNews[] } {
+function inOutage(
+  before: ReleaseStatus,
+  found: Progress,
+): { status: ReleaseStatus; notifications: ReleaseNotification[] } {
   const status = statusOf({ ...RELEASE, status: before }, { ...found, render: BAD, stop: OUTAGE }, NOW);
-  return withNews(RELEASE, status, NOW);
+  return withNotifications(RELEASE, status, NOW);
 }
 
 test('While the source cannot be read, Ready names both the outage and a rollback', () => {
@@ -51,14 +54,17 @@ test('While the source cannot be read, Ready names both the outage and a rollbac
     WHY,
   ]);
   // A controller that starts during the outage has no render, and applies nothing.
-  expect(inOutage(status, {})).toMatchObject({ status: { conditions: status.conditions }, news: [] });
+  expect(inOutage(status, {})).toMatchObject({
+    status: { conditions: status.conditions },
+    notifications: [],
+  });
 });
 
 test('A rollback during an outage that was announced is announced too', () => {
   const outage = inOutage(WAITING, {});
-  expect(outage.news).toMatchObject([{ event: 'Failed', summary: 'The source cannot be read.' }]);
-  const [news, ...more] = inOutage({ ...outage.status, ...ROLLED_BACK }, ROLLBACK).news;
+  expect(outage.notifications).toMatchObject([{ event: 'Failed', summary: 'The source cannot be read.' }]);
+  const [notification, ...more] = inOutage({ ...outage.status, ...ROLLED_BACK }, ROLLBACK).notifications;
   expect(more).toEqual([]);
-  expect(news?.summary).toContain('The last healthy one runs again.');
-  expect(news?.remedies[0]).toMatch(/^The last healthy version stays\./);
+  expect(notification?.summary).toContain('The last healthy one runs again.');
+  expect(notification?.remedies[0]).toMatch(/^The last healthy version stays\./);
 });

@@ -4,7 +4,7 @@ import { notStableYet } from '../../../../engine/health/assessment.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
 import { isProven, lastPassed } from '../../../../engine/health/passed.ts';
 import { checkpointOf } from '../../../../engine/status/checkpoint.ts';
-import { openedStatus } from '../../../../engine/migrate/door.ts';
+import { migratedStatus } from '../../../../engine/migrate/migrate.ts';
 import { healthOfRender } from '../../../../engine/status/renderHealth.ts';
 import { statusOf } from '../../../../engine/status/statusOf.ts';
 import { goingOn, statusFor, strandedLines } from '../../../../engine/status/stranded.ts';
@@ -115,7 +115,7 @@ describe('If another version is wanted', () => {
 
 describe('A status of format 7', () => {
   const afterUpgrade = (status: object, spec = {}) => ({
-    ...openedStatus(releaseOf({ ...status, format: undefined }, spec)),
+    ...migratedStatus(releaseOf({ ...status, format: undefined }, spec)),
     format: 8,
   });
 
@@ -149,7 +149,7 @@ describe('A status of format 7', () => {
   it('rolls nothing back for a test that had failed without ending the rollout', () => {
     const status = { ...UNDECIDED, hooks: [{ ...TEST, state: 'Failed' }], rollout: { state: 'Progressing' } };
     expect(afterUpgrade(status, { failurePolicy: {} }).hookSync?.isAdvisory).toBe(true);
-    expect(openedStatus(releaseOf(status)).hookSync?.isAdvisory).toBeUndefined();
+    expect(migratedStatus(releaseOf(status)).hookSync?.isAdvisory).toBeUndefined();
   });
 });
 

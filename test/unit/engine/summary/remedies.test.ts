@@ -6,7 +6,7 @@ import { type ReasonDoc, REASONS } from '../../../../api/conditions.ts';
 import type { Release } from '../../../../api/release.ts';
 import { remedyFactsOf, remedyFor } from '../../../../engine/summary/remedies.ts';
 import { summaryOf } from '../../../../engine/summary/listedState.ts';
-import { haltOf } from '../../../../controller/base/haltOf.ts';
+import { toReconcileError } from '../../../../controller/base/toReconcileError.ts';
 
 const RELEASE = { namespace: 'apps', name: 'podinfo' };
 const reasons = Object.entries<ReasonDoc>({ ...REASONS.Applied, ...REASONS.Healthy, ...REASONS.Ready });
@@ -112,7 +112,7 @@ it.each([
     request: 'get',
   }),
 ])('A source that lacks rights gets advice on rights: $serverMessage', (error) => {
-  const { stage, message, lacksRights } = haltOf(unreadable(error, 'Secret values'));
+  const { stage, message, lacksRights } = toReconcileError(unreadable(error, 'Secret values'));
   const failure = { stage, message, lacksRights };
   const release = {
     metadata: RELEASE,

@@ -3,7 +3,7 @@ import { ROLLBACK_PIN } from '../../../../api/annotations.ts';
 import type { Release } from '../../../../api/release.ts';
 import { rollbackTargetOf } from '../../../../plugin/apply/rollbackTarget.ts';
 import { versionName } from '../../../../plugin/apply/versionName.ts';
-import { openedStatus } from '../../../../engine/migrate/door.ts';
+import { migratedStatus } from '../../../../engine/migrate/migrate.ts';
 
 const at = (minute: number) => `2026-01-01T00:0${minute}:00Z`;
 const record = (renderRef: string, minute = 1) => ({ renderRef, revision: '', at: at(minute) });
@@ -32,7 +32,7 @@ const health = (status: string) => ({ conditions: [{ type: 'Healthy', status, re
 
 const ofEarlierFormat = (stored: Release): Release => ({
   ...stored,
-  status: openedStatus({ ...stored, spec: { ...stored.spec, source: {} } }),
+  status: migratedStatus({ ...stored, spec: { ...stored.spec, source: {} } }),
 });
 
 test.each<[string, Release, object]>([

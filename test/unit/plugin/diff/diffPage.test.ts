@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ObjectKey } from '../../../../api/object.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { diffData, diffPage } from '../../../../plugin/diff/page.ts';
-import { type DiffReport, isInDoubt, type ObjectDiff } from '../../../../client/diff/report.ts';
+import { type DiffReport, isUnverified, type ObjectDiff } from '../../../../client/diff/report.ts';
 
 const KEY: ObjectKey = { group: '', kind: 'ConfigMap', namespace: 'apps', name: 'a' };
 
@@ -113,5 +113,5 @@ test.each<[ObjectDiff['action'], boolean]>([
   ['refused', true],
   ['unknown', true],
 ])('of %s, in doubt is %s', (action, doubt) => {
-  expect(isInDoubt(report([object({ action })]))).toBe(doubt);
+  expect(isUnverified(report([object({ action })]))).toBe(doubt);
 });

@@ -5,7 +5,7 @@ import { plain } from '../../../../plugin/cli/paint.ts';
 import { releasePage, type ReleasePageOptions } from '../../../../plugin/release/statusPage.ts';
 import { textWidth } from '../../../../client/text/text.ts';
 import { before, condition, digest, entry, NOW, release } from '../release.ts';
-import { openedStatus } from '../../../../engine/migrate/door.ts';
+import { migratedStatus } from '../../../../engine/migrate/migrate.ts';
 
 function page(of: Release, options: Partial<ReleasePageOptions> = {}): string[] {
   return releasePage(of, { now: NOW, width: 80, paint: plain, inventory: [], wide: false, ...options });
@@ -159,7 +159,7 @@ describe('the page of a Release', () => {
       });
     const line = 'Render      healthy  sha256:dddddddddddd, 10s ago';
     const stored = healthy('NotAssessed');
-    expect(page({ ...stored, status: openedStatus(stored) })).not.toContain(line);
+    expect(page({ ...stored, status: migratedStatus(stored) })).not.toContain(line);
     expect(page(healthy('AllHealthy'))).toContain(line);
   });
 

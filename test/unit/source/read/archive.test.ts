@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { sourceRoom, unpack } from '../../../../source/read/archive.ts';
+import { sourceBudget, unpack } from '../../../../source/read/archive.ts';
 import { type ArchiveEntry, tarGzOf, tarOf } from '../../../support/archive.ts';
 import { unpacked } from '../../../../source/read/unpack.ts';
 
@@ -12,7 +12,7 @@ const FILES = [
   { path: 'readme.md', content: '' },
 ] as const satisfies ArchiveEntry[];
 
-const read = async (archive: Buffer, room = sourceRoom()) =>
+const read = async (archive: Buffer, room = sourceBudget()) =>
   (
     await unpacked(
       { files: [], archives: [{ folder: 'map/', label: 'ConfigMap web, key app.tar.gz', content: archive }] },
@@ -73,7 +73,7 @@ describe('An archive', { timeout: 30_000 }, () => {
       archive.subarray(at * 4096, (at + 1) * 4096),
     );
     expect(await read(archive)).toHaveLength(3);
-    expect((await unpack({ folder: '', label: '', content: '' }, chunks, sourceRoom())).files).toHaveLength(
+    expect((await unpack({ folder: '', label: '', content: '' }, chunks, sourceBudget())).files).toHaveLength(
       3,
     );
   });
@@ -137,7 +137,7 @@ describe('An archive', { timeout: 30_000 }, () => {
   });
 
   test('shares its limits with the other archives of a source', async () => {
-    const room = sourceRoom();
+    const room = sourceBudget();
     const large = tarGzOf([{ path: 'a.yaml', content: ' '.repeat(33 * MIB) }]);
     await read(large, room);
     await expect(read(large, room)).rejects.toThrow('more than 64 MiB');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
 import type { Pod } from '../../../../engine/pods/podStatus.ts';
-import { crashingPods, dueTrial } from '../../../../engine/rollout/probation.ts';
+import { crashingPods, dueCrashCheck } from '../../../../engine/rollout/baking.ts';
 
 const [BEGUN, END] = ['2026-01-01T00:00:00Z', '2026-01-01T00:01:00Z'];
 const pod = {
@@ -22,6 +22,6 @@ test.each([
     },
   } as Release;
   const now = Date.parse(END);
-  const trial = dueTrial(release, { renderRef, mayBeHealthy: () => true }, now);
+  const trial = dueCrashCheck(release, { renderRef, mayBeHealthy: () => true }, now);
   expect(trial && crashingPods([pod], trial, { isChanged: true, now })).toEqual(blamed);
 });

@@ -1,6 +1,6 @@
 import type { Release } from '../../../api/release.ts';
 import { rendersByWorth } from '../../../engine/rollout/renders.ts';
-import type { Halt } from '../../base/halt.ts';
+import type { ReconcileError } from '../../base/reconcileError.ts';
 import type { PreparedRender } from '../../render/rendered.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun } from '../../run/run.ts';
@@ -55,7 +55,7 @@ export function withoutWayBack({ metadata: { name, namespace = '' }, status }: R
 }
 
 /** Makes room for a Secret of the render, which the next try applies. */
-export async function makeRoomFor(run: ReleaseRun, { cause }: Halt): Promise<void> {
+export async function freeQuotaFor(run: ReleaseRun, { cause }: ReconcileError): Promise<void> {
   const { metadata, spec } = run.release;
   const isBeside =
     run.services.target.isHome && (spec.targetNamespace ?? metadata.namespace) === metadata.namespace;

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Checkout } from './checkout.ts';
 import type { Logins } from './logins.ts';
 
-export interface Surroundings {
+export interface PullContext {
   checkout: Checkout;
   logins: Logins;
   /** For objects without one. */

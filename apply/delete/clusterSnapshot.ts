@@ -5,7 +5,7 @@ import { describeOwner } from '../../api/ownership.ts';
 import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
 import { isDefinition, mayHoldData } from '../../engine/plan/deletion.ts';
 import { userOf } from '../../engine/plan/successors.ts';
-import type { Relative, Surroundings } from '../../engine/prune/snapshot.ts';
+import type { Relative, ClusterSnapshot } from '../../engine/prune/snapshot.ts';
 import { isCustom } from '../../engine/prune/data.ts';
 import { isUsable } from '../../engine/prune/users.ts';
 import { isUnpruned } from '../../engine/prune/verdict.ts';
@@ -15,7 +15,7 @@ import { dataAmong, leftDatabasesIn } from './data.ts';
 import { decideDeletions } from './decide.ts';
 import { guardedPods } from './guards.ts';
 import { usersIn } from './liveUsers.ts';
-import { Nearby } from './nearby.ts';
+import { RelatedCache } from './relatedCache.ts';
 import type { DeletionScope } from './scope.ts';
 import { mayGiveWay, successorsOf } from './secrets.ts';
 
@@ -24,16 +24,16 @@ import { mayGiveWay, successorsOf } from './secrets.ts';
  * @param isOpen false for an object that has waited so far: only what can end that wait is read
  * @throws ApiError, ConnectionError, DiscoveryIncomplete
  */
-export async function readSurroundings(
+export async function readClusterSnapshot(
   scope: DeletionScope,
   entries: readonly InventoryEntry[],
   isOpen: (entry: InventoryEntry) => boolean,
-): Promise<Surroundings> {
+): Promise<ClusterSnapshot> {
   const { cluster, signal } = scope;
-  const nearby = new Nearby(cluster, signal);
+  const related = new RelatedCache(cluster, signal);
   // What stays because pruning is off may pile up, and must not cost requests.
   const due = entries.filter((entry) => !isUnpruned(entry, scope.release) || mayGiveWay(scope, entry));
-  const data = await dataAmong(scope, nearby, due);
+  const data = await dataAmong(scope, related, due);
   const isPassword = (entry: InventoryEntry): boolean => data.get(keyString(entry)) === 'Secret';
   const byNamespace = Map.groupBy(due, ({ namespace }) => namespace);
   const withClaims = new Set(
@@ -44,7 +44,7 @@ export async function readSurroundings(
     async (namespace) => {
       const own = byNamespace.get(namespace) ?? [];
       const needsClaims = withClaims.has(namespace) || own.some(isPassword);
-      return { namespace, ...(await readNamespace(scope, nearby, { namespace, own, isOpen, needsClaims })) };
+      return { namespace, ...(await readNamespace(scope, related, { namespace, own, isOpen, needsClaims })) };
     },
     { concurrency: NAMESPACES_AT_ONCE },
   );
@@ -58,11 +58,11 @@ export async function readSurroundings(
     claims,
     ownedSecrets,
     data,
-    guarded: await guardedPods(nearby, due, (key) => data.has(keyString(key))),
+    guarded: await guardedPods(related, due, (key) => data.has(keyString(key))),
     forPeople: await forPeopleAmong(scope, data.size > 0 && due.some(isDefinition) ? due : []),
     successors: await successorsOf(scope, due, ownedSecrets),
     unseen: new Set(inNamespaces.flatMap(({ namespace, isUnseen }) => (isUnseen ? namespace : []))),
-    spared: await sparedAmong(scope, entries, {
+    excludedFromPrune: await excludedAmong(scope, entries, {
       users,
       claims,
       // Other objects wait only with a password or a custom resource.
@@ -83,15 +83,15 @@ interface Part {
   needsClaims: boolean;
 }
 
-interface Found extends Pick<Surroundings, 'users' | 'claims'> {
+interface Found extends Pick<ClusterSnapshot, 'users' | 'claims'> {
   owned: { owner: InventoryEntry; secret: KubeObject }[];
   isUnseen: boolean;
 }
 
-async function readNamespace(scope: DeletionScope, nearby: Nearby, part: Part): Promise<Found> {
+async function readNamespace(scope: DeletionScope, related: RelatedCache, part: Part): Promise<Found> {
   const { release, manifests } = scope;
   const { namespace, own, isOpen, needsClaims } = part;
-  const owned = await ownedSecretsIn(scope, nearby, part);
+  const owned = await ownedSecretsIn(scope, related, part);
   const needsUsers = (entry: InventoryEntry): boolean =>
     isOpen(entry) || (entry.leaving?.wait?.users !== undefined && userOf(entry, manifests) === undefined);
   const used = [
@@ -100,13 +100,13 @@ async function readNamespace(scope: DeletionScope, nearby: Nearby, part: Part): 
       .filter(({ owner }) => needsUsers(owner))
       .map(({ owner, secret }) => ({ ...owner, ...keyOf(secret) })),
   ];
-  const listed = needsClaims ? await nearby.claimsIn(namespace) : [];
+  const listed = needsClaims ? await related.claimsIn(namespace) : [];
   const claims = listed ?? [];
   const mounted = claims.map(({ key }) => key);
   const found =
     used.length + mounted.length === 0
       ? { users: [], isUnseen: false }
-      : await usersIn(nearby, { release, namespace, used, claims: mounted });
+      : await usersIn(related, { release, namespace, used, claims: mounted });
   const isDeletion = release.metadata.deletionTimestamp !== undefined;
   const left = needsClaims && isDeletion ? await leftDatabasesIn(scope, namespace) : [];
   return { ...found, claims: [...claims, ...left], owned, isUnseen: found.isUnseen || listed === undefined };
@@ -128,13 +128,13 @@ async function forPeopleAmong(
 /** Operators make Secrets for custom resources, and some have a password that cannot be made again. */
 async function ownedSecretsIn(
   { listed }: DeletionScope,
-  nearby: Nearby,
+  related: RelatedCache,
   { namespace, own }: Part,
 ): Promise<Found['owned']> {
   const owners = new Map(
     own.filter(({ group }) => !isBuiltInGroup(group)).map((entry) => [entry.uid, entry]),
   );
-  const secrets = await nearby.secretsOwnedBy(namespace, new Set(owners.keys()));
+  const secrets = await related.secretsOwnedBy(namespace, new Set(owners.keys()));
   const known = new Set(secrets.length === 0 ? [] : listed.map(keyString));
   return secrets
     .filter((secret) => !known.has(keyString(keyOf(secret))))
@@ -146,10 +146,10 @@ async function ownedSecretsIn(
 }
 
 /** Of the entries that are these workloads, claims and data, or that would take them along, those that are never deleted. */
-async function sparedAmong(
+async function excludedAmong(
   scope: DeletionScope,
   entries: readonly InventoryEntry[],
-  { users, claims, data }: Pick<Surroundings, 'users' | 'claims' | 'data'>,
+  { users, claims, data }: Pick<ClusterSnapshot, 'users' | 'claims' | 'data'>,
 ): Promise<Set<string>> {
   const uids = new Set([...users.flatMap((one) => one.uids), ...claims.flatMap(({ owners }) => owners)]);
   const keys = new Set([...claims.map(({ key }) => keyString(key)), ...data.keys()]);

@@ -21,7 +21,7 @@ import { hasRolloutFailed } from '../objects/verdicts.ts';
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 
 /** One message about a Release. */
-export interface ReleaseNews {
+export interface ReleaseNotification {
   event: ReleaseEvent;
   /** What follows the name of the Release, such as `Failed (WaveFailed)`. */
   title: string;
@@ -39,13 +39,13 @@ const QUIET_MS = 3_600_000;
  * Decides what to announce of a status. The status is stored with that decision before anything is sent, so nothing is sent twice.
  * @returns with `dueAt` if a failure is to be announced later, in milliseconds since the epoch
  */
-export function withNews(
+export function withNotifications(
   { metadata, spec }: Pick<Release, 'metadata' | 'spec'>,
   { notified: before, commits: stored = [], ...status }: ReleaseStatus,
   now: Date,
-): { status: ReleaseStatus; news: ReleaseNews[]; dueAt?: number } {
+): { status: ReleaseStatus; notifications: ReleaseNotification[]; dueAt?: number } {
   const ready = conditionOf(status.conditions, 'Ready');
-  if ((spec.notifications ?? []).length === 0 || ready === undefined) return { status, news: [] };
+  if ((spec.notifications ?? []).length === 0 || ready === undefined) return { status, notifications: [] };
   const release = { metadata, spec, status } as Release;
   const listed = listedStateOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
   const known = before ?? { failures: [], failing: false };
@@ -59,9 +59,9 @@ export function withNews(
       : failure.length > 0
         ? afterFailure(known, failure.join(' '), now)
         : { notified: known, events: [] };
-  const news = events.map((event) => ({ event, ...told(release, listed, ready.message) }));
+  const notifications = events.map((event) => ({ event, ...told(release, listed, ready.message) }));
   const commits = wantsCommits(spec) ? [...commitsOfRelease(release, stored)] : [];
-  return { status: { ...status, notified, ...(commits.length > 0 && { commits }) }, news, ...due };
+  return { status: { ...status, notified, ...(commits.length > 0 && { commits }) }, notifications, ...due };
 }
 
 interface Decision {
@@ -107,7 +107,7 @@ function failureId(
 }
 
 /** The parts of `release why` that need no request. */
-function told(release: Release, listed: ListedState, message: string): Omit<ReleaseNews, 'event'> {
+function told(release: Release, listed: ListedState, message: string): Omit<ReleaseNotification, 'event'> {
   const { state, summary, reason = 'Applied' } = listed;
   const { rollout } = release.status ?? {};
   const hasFailed = release.spec.pin === undefined && hasRolloutFailed(release.status);
@@ -131,7 +131,7 @@ function told(release: Release, listed: ListedState, message: string): Omit<Rele
 }
 
 /** The warning before the end of an emergency edit. */
-export function endingNews({ metadata }: Release, allowance: AllowedDrift): ReleaseNews {
+export function endingNotification({ metadata }: Release, allowance: AllowedDrift): ReleaseNotification {
   const { kind, name, paths, until } = allowance;
   const words = [metadata.name, `${kind.toLowerCase()}/${name}`, ...paths].map(shellWord);
   return {
@@ -147,7 +147,7 @@ export function endingNews({ metadata }: Release, allowance: AllowedDrift): Rele
 }
 
 /** Ends the failure of a Release that no longer exists. */
-export function deletionNews({ status }: Release): ReleaseNews[] {
+export function deletionNotifications({ status }: Release): ReleaseNotification[] {
   if (status?.notified?.failing !== true) return [];
   return [
     { event: 'Recovered', title: 'deleted', summary: 'The Release was deleted.', details: [], remedies: [] },

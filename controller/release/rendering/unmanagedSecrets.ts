@@ -13,29 +13,32 @@ import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 
 /** The plan of a stored version without those Secrets. One that the watches see has the labels of a Release, and costs no request. */
-export async function withoutHandmade(
+export async function withoutUnmanaged(
   { services, release }: Pick<ReleaseRun, 'services' | 'release'>,
   plan: Plan,
   inventory: Inventory,
-): Promise<Pick<CurrentRender, 'plan' | 'handmade'>> {
+): Promise<Pick<CurrentRender, 'plan' | 'unmanaged'>> {
   const observed = services.observer.of(release);
   const unseen = objectsOfPlan(plan).filter(
     ({ key, object }) => isSecretObject(object) && observed.get(key)?.exists !== true,
   );
-  const ifHandmade = async ({ key }: PlannedObject): Promise<PlannedObject['key'][]> => {
+  const ifUnmanaged = async ({ key }: PlannedObject): Promise<PlannedObject['key'][]> => {
     const live = await readLive(services.target, key).catch(unless(isForbidden));
     return live !== undefined && isMadeSince(live, inventory.get(key)) ? [key] : [];
   };
-  const handmade = (await pMap(unseen, ifHandmade, { concurrency: CONCURRENCY })).flat();
-  return handmade.length === 0
+  const unmanaged = (await pMap(unseen, ifUnmanaged, { concurrency: CONCURRENCY })).flat();
+  return unmanaged.length === 0
     ? { plan }
-    : { plan: withoutObjects(plan, new Set(handmade.map(keyString))), handmade };
+    : { plan: withoutObjects(plan, new Set(unmanaged.map(keyString))), unmanaged };
 }
 
 /** Names each of them in one event. @returns their lines for `status.notRestored` */
-export function reportHandmade({ services, stored }: ReleaseRun, { handmade = [] }: CurrentRender): string[] {
+export function reportUnmanaged(
+  { services, stored }: ReleaseRun,
+  { unmanaged = [] }: CurrentRender,
+): string[] {
   const { release } = stored;
-  const lines = handmade.map((key) => `${describe(key)}: ${LEFT_ALONE}`);
+  const lines = unmanaged.map((key) => `${describe(key)}: ${LEFT_ALONE}`);
   for (const message of lines)
     if (release.status?.notRestored?.includes(message) !== true)
       report(services, release, { type: 'Warning', reason: 'NotUpdated', action: 'Reconcile', message });

@@ -11,7 +11,7 @@ import { isAccessDenied } from '../../kube/refusal.ts';
  */
 export type Resume = 'change' | 'retry' | 'event';
 
-export interface HaltOptions {
+export interface ReconcileErrorOptions {
   reason: AppliedReason | ReadyReason;
   /** The step that failed; undefined for a hold, which is not a failure. */
   stage?: FailureStage;
@@ -38,7 +38,7 @@ export interface HaltOptions {
 }
 
 /** Ends a reconcile early. Carries the status reason, and says when to reconcile again. */
-export class Halt extends Error {
+export class ReconcileError extends Error {
   readonly reason: AppliedReason | ReadyReason;
   readonly stage: FailureStage | undefined;
   readonly resume: Resume;
@@ -52,9 +52,9 @@ export class Halt extends Error {
   readonly refused: readonly ObjectKey[];
   #failure: string | undefined;
 
-  constructor(message: string, options: HaltOptions) {
+  constructor(message: string, options: ReconcileErrorOptions) {
     super(message, { cause: options.cause });
-    this.name = 'Halt';
+    this.name = 'ReconcileError';
     this.reason = options.reason;
     this.stage = options.stage;
     this.resume = options.resume;
@@ -85,10 +85,15 @@ export class Halt extends Error {
 }
 
 /** True if the reconcile only waits for something, which is not a failure. */
-export function isHold(error: unknown): error is Halt {
-  return error instanceof Halt && error.stage === undefined;
+export function isHold(error: unknown): error is ReconcileError {
+  return error instanceof ReconcileError && error.stage === undefined;
 }
 
-export function renderFailed(message: string, options: Partial<HaltOptions> = {}): Halt {
-  return new Halt(message, { reason: 'RenderFailed', stage: 'Render', resume: 'change', ...options });
+export function renderFailed(message: string, options: Partial<ReconcileErrorOptions> = {}): ReconcileError {
+  return new ReconcileError(message, {
+    reason: 'RenderFailed',
+    stage: 'Render',
+    resume: 'change',
+    ...options,
+  });
 }

@@ -16,7 +16,7 @@ const DEPTH = 5;
  * Reads the objects near those that are about to be deleted, each at most once. A ServiceAccount needs no right to list, so Convoy's own
  * identity stands in if it has none.
  */
-export class Nearby {
+export class RelatedCache {
   readonly #cluster: TargetCluster;
   readonly #signal: AbortSignal;
   readonly #lists = new Map<string, Promise<KubeObject[] | undefined>>();
@@ -63,7 +63,7 @@ export class Nearby {
   }
 
   async #readClaims(namespace: string): Promise<Claim[] | undefined> {
-    const lasting = (await this.list(CLAIM, namespace))?.filter(
+    const persistent = (await this.list(CLAIM, namespace))?.filter(
       ({ metadata: { deletionTimestamp, ownerReferences = [] } }) =>
         deletionTimestamp === undefined && !ownerReferences.some(({ kind }) => kind === 'Pod'),
     );
@@ -71,7 +71,7 @@ export class Nearby {
       key: keyOf(claim),
       owners: (await this.ownersOf(claim)).uids,
     });
-    return lasting && (await pMap(lasting, describe, { concurrency: CONCURRENCY }));
+    return persistent && (await pMap(persistent, describe, { concurrency: CONCURRENCY }));
   }
 
   /** The Secrets that have one of these owners directly, without their data. */

@@ -1,7 +1,7 @@
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
 
 /** Lets waits check their condition again. */
-export class Bell {
+export class ConditionVariable {
   #rung = Promise.withResolvers<undefined>();
 
   ring(): void {

@@ -1,7 +1,7 @@
 import { unlessAborted } from './clock.ts';
 
 /** Wakes up a waiting loop when something has changed. Several rings before the next wait count as one. */
-export class Bell {
+export class WakeSignal {
   #rung = Promise.withResolvers<undefined>();
 
   ring(): void {

@@ -12,30 +12,30 @@ import {
   ProtocolError,
 } from '../../kube/transport/errors.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
-import { Halt, type HaltOptions } from './halt.ts';
+import { ReconcileError, type ReconcileErrorOptions } from './reconcileError.ts';
 
 /**
- * Translates an error into the Halt that sets the status of the Release. Most errors are translated here.
+ * Translates an error into the ReconcileError that sets the status of the Release. Most errors are translated here.
  * @throws the error itself if no step expects it: it ends the reconcile, and is reported as `UnexpectedError`
  */
-export function haltOf(error: unknown): Halt {
-  if (error instanceof Halt) return error;
+export function toReconcileError(error: unknown): ReconcileError {
+  if (error instanceof ReconcileError) return error;
   const options = optionsOf(error);
   if (options === undefined) throw error;
-  return new Halt(options.message ?? (error instanceof Error ? error.message : ''), {
+  return new ReconcileError(options.message ?? (error instanceof Error ? error.message : ''), {
     cause: error,
     ...options,
   });
 }
 
-/** @returns why the work stopped early; undefined if it completed. @throws like haltOf */
-export async function stopOf(work: Promise<void>, signal: AbortSignal): Promise<Halt | undefined> {
+/** @returns why the work stopped early; undefined if it completed. @throws like toReconcileError */
+export async function stopOf(work: Promise<void>, signal: AbortSignal): Promise<ReconcileError | undefined> {
   try {
     await work;
     return undefined;
   } catch (error) {
     signal.throwIfAborted();
-    return haltOf(error);
+    return toReconcileError(error);
   }
 }
 
@@ -47,7 +47,7 @@ const REJECTED = {
   resume: 'retry',
 } as const;
 
-function optionsOf(error: unknown): (HaltOptions & { message?: string }) | undefined {
+function optionsOf(error: unknown): (ReconcileErrorOptions & { message?: string }) | undefined {
   if (error instanceof SourceError)
     return { reason: 'SourceFailed', stage: 'Source', resume: error.retryable ? 'retry' : 'change' };
   if (isUnauthorized(error)) return REJECTED;
@@ -68,18 +68,18 @@ function optionsOf(error: unknown): (HaltOptions & { message?: string }) | undef
   return undefined;
 }
 
-/** Combines the errors of all objects that could not be applied into one Halt. */
-export function applyFailure(errors: readonly ApplyError[]): Halt {
+/** Combines the errors of all objects that could not be applied into one ReconcileError. */
+export function applyFailure(errors: readonly ApplyError[]): ReconcileError {
   const outcome = outcomeOf(errors, 'ApplyFailed');
   const again = outcome.reason === 'Retrying' ? '\nConvoy retries automatically, at least every 2m' : '';
-  return new Halt(`${applyErrorLines(errors)}${again}`, {
+  return new ReconcileError(`${applyErrorLines(errors)}${again}`, {
     ...outcome,
     stage: 'Apply',
     refused: errors.map(({ key }) => key),
   });
 }
 
-function dryRunOptions(errors: readonly ApplyError[]): HaltOptions & { message?: string } {
+function dryRunOptions(errors: readonly ApplyError[]): ReconcileErrorOptions & { message?: string } {
   if (errors.some(({ cause }) => isUnauthorized(cause))) return REJECTED;
   const isSilent = errors.every(({ retryable, cause }) => retryable && !(cause instanceof ApiError));
   if (!isSilent) return { ...outcomeOf(errors, 'DryRunFailed'), stage: 'DryRun' };
@@ -97,7 +97,7 @@ function dryRunOptions(errors: readonly ApplyError[]): HaltOptions & { message?:
  * Retries if at least one error may be temporary. If all may be, the outcome is not a failure.
  * @param failed the reason if a user has to change something
  */
-function outcomeOf(errors: readonly ApplyError[], failed: AppliedReason): HaltOptions {
+function outcomeOf(errors: readonly ApplyError[], failed: AppliedReason): ReconcileErrorOptions {
   const retryAfterMs = Math.max(0, ...errors.map((error) => error.retryAfterMs ?? 0));
   const mayPass = errors.some(({ retryable, cause }) => retryable || cause instanceof NotServed);
   return {

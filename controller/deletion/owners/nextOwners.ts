@@ -8,7 +8,7 @@ import type { Reflector } from '../../../kube/watch/reflector.ts';
 import { waitsForOthers } from '../../../engine/summary/reasons.ts';
 
 /** The Releases that wait for objects of others (docs/reference/deletion.md, "Moving objects to another Release"). */
-export class Heirs {
+export class NextOwners {
   readonly releases: Reflector<Release>;
   readonly #wake: (release: string) => void;
   /** Those that wait, by their UIDs: there are few among thousands. */
@@ -31,7 +31,7 @@ export class Heirs {
       onAdd: learn,
       onUpdate: (release, before) => {
         learn(release);
-        if (![newsForParents(before), ''].includes(newsForParents(release)))
+        if (![stateForParents(before), ''].includes(stateForParents(release)))
           for (const parent of this.#parentsOf(release)) this.#wake(storeKey(parent));
         const known = new Set(stoppedBy(before));
         if (stoppedBy(release).every((uid) => known.has(uid))) return;
@@ -100,7 +100,7 @@ function usersAwaitedBy({ status }: Release): string[] {
 }
 
 /** Its parents may wait for a Release with their prune or a gate: for its deletion, or for its conflict. */
-function newsForParents(release: Release): string {
+function stateForParents(release: Release): string {
   const { metadata } = release;
   if (metadata.deletionTimestamp !== undefined)
     return JSON.stringify([reasonOf(release), waitsToEnd(release), usersAwaitedBy(release)]);

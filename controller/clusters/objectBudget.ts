@@ -13,7 +13,7 @@ const MAX_WATCHES = 300;
  * Limits the objects that other clusters make Convoy keep in memory: their servers can send any number of them, whatever they are asked
  * for. The clusters of one namespace get a quarter of the room.
  */
-export class ObjectRoom {
+export class ObjectBudget {
   readonly #share: number;
   /** Number of objects by namespace. */
   readonly #taken = new Map<string, number>();

@@ -13,7 +13,7 @@ import { childrenOf, isKeyOf, type Owners, ownersOf } from './yielded.ts';
  * The manifest with the live values at these paths. Where the live object has none, the rendered one stays.
  * @param paths JSON pointers, in which items of lists are `*` or their names; `a|b` only matches in a list that has both
  */
-export function withSteered(manifest: unknown, live: unknown, paths: readonly string[]): unknown {
+export function withExternallyManaged(manifest: unknown, live: unknown, paths: readonly string[]): unknown {
   return paths.reduce((value, path) => copy(value, live, keysOf(path)), manifest);
 }
 
@@ -33,17 +33,17 @@ export function withIgnoredKeys(
     .flatMap((path) => placesOf(live, keysOf(path), { path: '', owners, isInMapOfOthers: false }))
     .filter(({ path, isInMapOfOthers }) => isInMapOfOthers || had?.split(' ').includes(path) === true)
     .map(({ path }) => path)
-    .filter((path) => !sameJson(withSteered(manifest, live, [path]), manifest));
+    .filter((path) => !sameJson(withExternallyManaged(manifest, live, [path]), manifest));
   const mark = isDryRun ? (had ?? '') : kept.join(' ');
   const metadata = {
     ...manifest.metadata,
     annotations: { ...manifest.metadata.annotations, [KEPT_KEYS]: mark },
   };
-  return withSteered(mark === '' ? manifest : { ...manifest, metadata }, live, kept);
+  return withExternallyManaged(mark === '' ? manifest : { ...manifest, metadata }, live, kept);
 }
 
 interface Place {
-  /** As withSteered takes it. */
+  /** As withExternallyManaged takes it. */
   path: string;
   owners: Owners;
   isInMapOfOthers: boolean;

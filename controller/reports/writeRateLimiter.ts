@@ -4,7 +4,7 @@ const LIMITS = { burst: 20, perMinute: 60 };
 const ALL = 'all';
 
 /** Limits the writes that are not urgent to one per second for the whole controller. Who has waited longest is first. */
-export class WriteTurns {
+export class WriteRateLimiter {
   readonly #budget = new Budget(LIMITS, 1);
   /** In the order in which they came. */
   readonly #waiting = new Map<object, () => void>();

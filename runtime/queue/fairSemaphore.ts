@@ -1,4 +1,4 @@
-import { FairQueue, type Turn } from './fairQueue.ts';
+import { FairQueue, type QueueHead } from './fairQueue.ts';
 import { Places } from './places.ts';
 import { NEVER } from '../time/clock.ts';
 
@@ -9,7 +9,7 @@ export interface WorkOf {
 }
 
 /** Limits how much work runs at the same time. Groups take turns, and each is sure of a quarter of the places. */
-export class FairTurns {
+export class FairSemaphore {
   readonly #places: Places;
   /** Ids of the work that waits for a place. */
   readonly #queue = new FairQueue((id) => this.#waiting.get(id)?.group ?? '');
@@ -50,7 +50,7 @@ export class FairTurns {
   }
 
   #startWaiting(): void {
-    const next = (): Turn | undefined =>
+    const next = (): QueueHead | undefined =>
       this.#queue.next(({ group }) => this.#places.hasOwn(group, 1)) ??
       this.#queue.next(() => this.#lends && this.#places.hasSpare(1));
     for (let turn = next(); turn !== undefined; turn = next()) {

@@ -4,19 +4,19 @@ import pLimit, { type LimitFunction } from 'p-limit';
 const AT_ONCE = 4;
 
 /** Lets the Releases of a namespace take turns while their sources are read and rendered. Other namespaces do not wait for them. */
-export class RenderTurns {
+export class RenderSemaphore {
   readonly #namespaces = new Map<string, LimitFunction>();
 
   /** @throws what the work throws; the reason of the signal */
   async take<Result>(namespace: string, signal: AbortSignal, work: () => Promise<Result>): Promise<Result> {
-    const turns = this.#namespaces.getOrInsertComputed(namespace, () => pLimit(AT_ONCE));
+    const semaphore = this.#namespaces.getOrInsertComputed(namespace, () => pLimit(AT_ONCE));
     try {
-      return await turns(() => {
+      return await semaphore(() => {
         signal.throwIfAborted();
         return work();
       });
     } finally {
-      if (turns.activeCount + turns.pendingCount === 0) this.#namespaces.delete(namespace);
+      if (semaphore.activeCount + semaphore.pendingCount === 0) this.#namespaces.delete(namespace);
     }
   }
 }

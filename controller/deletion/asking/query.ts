@@ -7,7 +7,7 @@ import { inventoriesOf } from '../../../apply/live/lineage.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { asNeighbor, isSettled, type ReleaseOrSet, silentSince } from '../../../engine/prune/neighbors.ts';
 import type { Relative } from '../../../engine/prune/snapshot.ts';
-import type { Round } from '../../observer/questions.ts';
+import type { QueryResult } from '../../observer/ownershipQueries.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { Poll, type PollOptions, type Reply } from './poll.ts';
 import { Reader } from './reader.ts';
@@ -25,16 +25,16 @@ export async function askNeighbors(
   run: ReleaseRun,
   entries: readonly InventoryEntry[],
   own: PollOptions['own'],
-): Promise<Round> {
+): Promise<QueryResult> {
   await catchUp(run, entries, own);
-  const heirs = new Set(entries.flatMap(({ leaving }) => leaving?.wait?.heir ?? []));
+  const nextOwners = new Set(entries.flatMap(({ leaving }) => leaving?.wait?.heir ?? []));
   for (let tries = 1; ; tries++) {
     const reader = new Reader(run);
     try {
-      const poll = new Poll(run, reader, { own, heirs, isAboutData: entries.some(mayHoldData) });
-      const round = await tally({ run, poll, rights: new Rights(run, reader, poll) }, entries);
-      if (reader.isConsistent) return round;
-      if (tries === TRIES) return { relatives: [], asked: new Set(), awaited: round.awaited };
+      const poll = new Poll(run, reader, { own, nextOwners, isAboutData: entries.some(mayHoldData) });
+      const result = await tally({ run, poll, rights: new Rights(run, reader, poll) }, entries);
+      if (reader.isConsistent) return result;
+      if (tries === TRIES) return { relatives: [], asked: new Set(), awaited: result.awaited };
     } finally {
       reader.end();
     }
@@ -47,7 +47,7 @@ async function catchUp(
   entries: readonly InventoryEntry[],
   own: PollOptions['own'],
 ): Promise<void> {
-  const { releases } = services.heirs;
+  const { releases } = services.nextOwners;
   const near = releases.list().filter(({ metadata }) => metadata.namespace === release.metadata.namespace);
   const mayMove = own?.inputs !== undefined && (near.length > 1 || own.children.length > 0);
   if (!mayMove && !entries.some(mayHoldData)) return;
@@ -64,12 +64,14 @@ interface Asking {
 }
 
 /** Turns the replies into what the decision needs. That costs requests, so a missing answer only counts for the objects without an heir. */
-async function tally(asking: Asking, entries: readonly InventoryEntry[]): Promise<Round> {
+async function tally(asking: Asking, entries: readonly InventoryEntry[]): Promise<QueryResult> {
   const weigh = async (replies: readonly Reply[], about: readonly InventoryEntry[]): Promise<Weighed[]> =>
     (await pMap(replies, (reply) => weighed(asking, reply, about), { concurrency: AT_ONCE })).flat();
   const [unanswered, answered] = partition(await asking.poll.replies(), ({ kind }) => kind === 'no answer');
   const found = await weigh(answered, entries);
-  const open = entries.filter((entry) => !found.some(({ relative }) => isHeir(relative, keyString(entry))));
+  const open = entries.filter(
+    (entry) => !found.some(({ relative }) => isNextOwner(relative, keyString(entry))),
+  );
   if (open.length > 0) found.push(...(await weigh(unanswered, open)));
   return {
     relatives: found.map(({ relative }) => relative),
@@ -78,7 +80,7 @@ async function tally(asking: Asking, entries: readonly InventoryEntry[]): Promis
   };
 }
 
-function isHeir({ renders, denied, isAsker }: Relative, key: string): boolean {
+function isNextOwner({ renders, denied, isAsker }: Relative, key: string): boolean {
   return isAsker !== true && renders?.has(key) === true && denied?.has(key) !== true;
 }
 

@@ -1,13 +1,13 @@
 import type { Progress } from '../../../engine/status/progress.ts';
-import type { Halt } from '../../base/halt.ts';
-import { haltOf } from '../../base/haltOf.ts';
+import type { ReconcileError } from '../../base/reconcileError.ts';
+import { toReconcileError } from '../../base/toReconcileError.ts';
 import type { CurrentRender } from '../../run/run.ts';
 import type { StoppedAt } from '../../waves/applyWaves.ts';
 
 /** What any step can return besides its own findings. Times are in milliseconds since the epoch. */
 export interface Ending {
   /** Why the reconcile ends early. */
-  stop?: Halt | undefined;
+  stop?: ReconcileError | undefined;
   /** When to reconcile again even if no watch reports a change. */
   requeueAt?: number | undefined;
 }
@@ -16,7 +16,7 @@ export interface Ending {
  * The findings of all steps together: those for the status (Progress), and those that only the controller needs.
  * A step returns only the few fields that are its own.
  */
-export interface Found extends Omit<Progress, 'stop'>, Ending, OfRender, OfWaves, OfObjects {}
+export interface StatusPatch extends Omit<Progress, 'stop'>, Ending, OfRender, OfWaves, OfObjects {}
 
 interface OfRender {
   /** The render is small, so that many such Releases can be reconciled at once. */
@@ -38,10 +38,10 @@ interface OfObjects {
 }
 
 /** The result of a step: these fields of the status, and how it has ended. */
-export type Findings<Field extends keyof Found> = Pick<Found, Field> & Ending;
+export type StepResult<Field extends keyof StatusPatch> = Pick<StatusPatch, Field> & Ending;
 
 /** Joins the results of two steps. The later one wins, but the earliest requeue and the last stop stay. */
-export function merged<A extends Found, B extends Found>(earlier: A, later: B): A & B {
+export function merged<A extends StatusPatch, B extends StatusPatch>(earlier: A, later: B): A & B {
   const requeueAt = earliest(earlier.requeueAt, later.requeueAt);
   return { ...earlier, ...later, stop: later.stop ?? earlier.stop, requeueAt };
 }
@@ -52,7 +52,7 @@ export function earliest(...times: readonly (number | undefined)[]): number | un
 }
 
 /** The result of a step that has thrown. @throws the error if it says nothing about the Release */
-export function stopped(error: unknown, signal: AbortSignal): { stop: Halt } {
+export function stopped(error: unknown, signal: AbortSignal): { stop: ReconcileError } {
   signal.throwIfAborted();
-  return { stop: haltOf(error) };
+  return { stop: toReconcileError(error) };
 }

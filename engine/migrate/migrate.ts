@@ -52,11 +52,11 @@ export function refuseNewerObject(object: KubeObject): void {
 }
 
 /** Any object as the API server has sent it, with its status in the current format. */
-export function opened(object: KubeObject): KubeObject {
+export function migrated(object: KubeObject): KubeObject {
   if (object.apiVersion !== API_VERSION) return object;
   const stored = object['status'] as Numbered | undefined;
   if (object.kind === 'Release' && hasEarlierDefaults(stored))
-    return { ...object, status: openedStatus(object as Release) };
+    return { ...object, status: migratedStatus(object as Release) };
   if (!isEarlier(stored)) return object;
   if (object.kind === 'Fleet')
     return STEPS.reduce(
@@ -73,14 +73,17 @@ export function opened(object: KubeObject): KubeObject {
 
 type WithStatus<T extends { status?: object }> = T & { status: NonNullable<T['status']> };
 
-export function openedStatus({ spec, status: stored = {} }: Pick<Release, 'spec' | 'status'>): ReleaseStatus {
+export function migratedStatus({
+  spec,
+  status: stored = {},
+}: Pick<Release, 'spec' | 'status'>): ReleaseStatus {
   if (!hasEarlierDefaults(stored)) return stored;
   const steps = isEarlier(stored) ? STEPS : [];
   return withHungRender(steps.reduce((status, { release }) => release?.({ spec, status }) ?? status, stored));
 }
 
 /** @param shards those that the entries are from */
-export function openedEntries(
+export function migratedEntries(
   entries: InventoryEntry[],
   shards: readonly (Numbered | undefined)[],
 ): InventoryEntry[] {
@@ -89,7 +92,7 @@ export function openedEntries(
 }
 
 /** The record of a set, without its number. @throws StoredByNewer */
-export function openedRecord<Record extends { changes: StoredChange[] }>(
+export function migratedRecord<Record extends { changes: StoredChange[] }>(
   stored: Record & Numbered & { clusters?: unknown; expeditedBy?: unknown },
   what: string,
 ): Record {
@@ -98,7 +101,7 @@ export function openedRecord<Record extends { changes: StoredChange[] }>(
   return isEarlier(stored) ? { ...record, changes: heldAsAWhole(stored.changes) } : record;
 }
 
-export function openedFleetCheckpoint<Checkpoint extends Numbered & { stopped?: { message: string } }>(
+export function migratedFleetCheckpoint<Checkpoint extends Numbered & { stopped?: { message: string } }>(
   stored: Checkpoint,
 ): Checkpoint {
   return isEarlier(stored) && stored.stopped !== undefined
@@ -116,7 +119,7 @@ export function homeOfCheckpoint(
 }
 
 /** A Release in a stored revision of a set. */
-export function openedGenerated(release: Release): Release {
+export function migratedGenerated(release: Release): Release {
   return { ...release, spec: withOneName(release.spec) ?? release.spec };
 }
 

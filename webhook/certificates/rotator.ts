@@ -8,7 +8,7 @@ import { nextStep, type CertificateStep } from './schedule.ts';
 import type { SecretWatch } from './secret.ts';
 import { newPath, takeStep } from './steps.ts';
 
-export interface KeeperOptions {
+export interface RotatorOptions {
   client: KubeClient;
   /** The Secret that all replicas share. */
   at: Required<ObjectName>;
@@ -29,12 +29,12 @@ export interface KeeperOptions {
  * Renews the certificates in a Secret. Any replica can do this: writes include the resourceVersion, so if two
  * replicas write at the same time, the second one fails and uses the certificates of the first.
  */
-export class CertificateKeeper {
-  readonly #options: KeeperOptions;
+export class CertificateRotator {
+  readonly #options: RotatorOptions;
   /** Whether this process has created the secret path: while no webhook answers, the API server shows it in its errors. */
   #hasNewPath = false;
 
-  constructor(options: KeeperOptions) {
+  constructor(options: RotatorOptions) {
     this.#options = options;
   }
 

@@ -14,7 +14,7 @@ type Probation = NonNullable<ReleaseStatus['probation']>;
 const BETWEEN_CRASHES_MS = 6 * 60_000;
 
 /** A version whose pods have to be looked at now. */
-export interface Trial {
+export interface CrashCheck {
   renderRef: string;
   /** What `lastHealthy` is if it fails. */
   previous: RenderRecord | undefined;
@@ -38,11 +38,11 @@ function deadlineOf(spec: ReleaseSpec): number | undefined {
  * one that would become healthy after its deadline.
  * @param wanted `mayBeHealthy`: it is applied, and none of its objects is known to be unhealthy
  */
-export function dueTrial(
+export function dueCrashCheck(
   { spec, status = {} }: Release,
   wanted: { renderRef: string; mayBeHealthy: () => boolean },
   now: number,
-): Trial | undefined {
+): CrashCheck | undefined {
   const deadlineMs = deadlineOf(spec);
   if (deadlineMs === undefined) return undefined;
   const { renderRef } = wanted;
@@ -51,7 +51,7 @@ export function dueTrial(
   if (probation !== undefined && probation.hasFailed !== true) {
     const until = Date.parse(probation.until);
     const isReplaced = probation.renderRef !== renderRef && probation.replacedAt === undefined;
-    if (now >= until || isReplaced) return trialOf(probation, status, now);
+    if (now >= until || isReplaced) return crashCheckOf(probation, status, now);
   }
   if (rollout?.renderRef !== renderRef || spec.pin !== undefined || lastHealthy?.renderRef === renderRef)
     return undefined;
@@ -62,10 +62,14 @@ export function dueTrial(
     : undefined;
 }
 
-function trialOf(probation: Probation, { lastHealthy, rollout }: ReleaseStatus, now: number): Trial {
+function crashCheckOf(
+  probation: Probation,
+  { lastHealthy, rollout }: ReleaseStatus,
+  now: number,
+): CrashCheck {
   const { renderRef, previous, replacedAt } = probation;
   const until = Date.parse(probation.until);
-  const trial = {
+  const check = {
     renderRef,
     previous,
     since: Date.parse(probation.since),
@@ -73,10 +77,10 @@ function trialOf(probation: Probation, { lastHealthy, rollout }: ReleaseStatus, 
     isLast: now >= until,
   };
   const isAlone = rollout?.state === 'RolledBack' || rollout?.renderRef === renderRef;
-  if (replacedAt === undefined || isAlone) return trial;
+  if (replacedAt === undefined || isAlone) return check;
   // The times of pods have whole seconds.
   return {
-    ...trial,
+    ...check,
     createdBy: Math.min(Date.parse(lastHealthy?.at ?? replacedAt), Date.parse(replacedAt) - 1000),
   };
 }
@@ -88,7 +92,7 @@ function trialOf(probation: Probation, { lastHealthy, rollout }: ReleaseStatus, 
  */
 export function crashingPods(
   pods: readonly Pod[],
-  { since, dueAt, createdBy = Infinity }: Trial,
+  { since, dueAt, createdBy = Infinity }: CrashCheck,
   { isChanged, now }: { isChanged: boolean; now: number },
 ): Pod[] {
   const least = 2 + Math.floor((now - dueAt) / BETWEEN_CRASHES_MS);
@@ -108,7 +112,7 @@ export function afterPass(status: ReleaseStatus): ReleaseStatus {
 }
 
 /** The status after a failed trial. The rollout is open again, and fails as any other that is not healthy at its deadline. */
-export function afterFailure(status: ReleaseStatus, { renderRef, previous }: Trial): ReleaseStatus {
+export function afterFailure(status: ReleaseStatus, { renderRef, previous }: CrashCheck): ReleaseStatus {
   const { lastHealthy, probation, rollout, ...rest } = status;
   if (probation === undefined || lastHealthy?.renderRef !== renderRef) return status;
   const isUndone = rollout?.renderRef === renderRef && rollout.state === 'Succeeded';
@@ -177,6 +181,6 @@ function periodOf(since: string, deadlineMs: number): Pick<Probation, 'since' | 
 }
 
 /** When the probation of a Release ends; undefined if there is none. */
-export function probationEnd({ probation }: ReleaseStatus): number | undefined {
+export function bakeEnd({ probation }: ReleaseStatus): number | undefined {
   return probation === undefined || probation.hasFailed === true ? undefined : Date.parse(probation.until);
 }

@@ -10,7 +10,7 @@ import { type Owners, REPLICAS, withParts } from './yielded.ts';
  * The object with a manager of their own for the ignored fields of the tool before Convoy. A takeover then leaves them alone, with
  * values such as a password that only the first render has drawn.
  */
-export function withIgnoredSpared(live: KubeObject, paths: readonly string[] = []): KubeObject {
+export function withIgnoredFieldsKept(live: KubeObject, paths: readonly string[] = []): KubeObject {
   // A takeover has a rule of its own for replicas.
   const ignored = paths.filter((path) => path !== REPLICAS);
   if (ignored.length === 0) return live;
@@ -18,10 +18,11 @@ export function withIgnoredSpared(live: KubeObject, paths: readonly string[] = [
   const managedFields = managedFieldsOf(live).flatMap((entry): ManagedFields[] => {
     const { manager = '', fieldsV1 = {} } = entry;
     const [all, others] = [within(fieldsV1, live), within(fieldsV1, rest)];
-    const spared = all && others ? minus(all, others) : all;
-    if (spared === undefined || (predecessorOf(entry) === undefined && !isOfUndo(entry))) return [entry];
-    const left = minus(fieldsV1, spared);
-    const keeper = { ...entry, manager: `left-to-${manager}`, fieldsV1: spared };
+    const ignoredFields = all && others ? minus(all, others) : all;
+    if (ignoredFields === undefined || (predecessorOf(entry) === undefined && !isOfUndo(entry)))
+      return [entry];
+    const left = minus(fieldsV1, ignoredFields);
+    const keeper = { ...entry, manager: `left-to-${manager}`, fieldsV1: ignoredFields };
     return left === undefined ? [keeper] : [{ ...entry, fieldsV1: left }, keeper];
   });
   return { ...live, metadata: { ...live.metadata, managedFields } };
@@ -46,7 +47,7 @@ function cut(value: unknown, steps: readonly string[], owners: Owners): unknown 
  * Secret, and an object that is only restored or moved has kept them in each sync so far.
  * @param hadRelease whether a Release has applied it before
  */
-export function withEditsSpared(live: KubeObject, hadRelease: boolean): KubeObject {
+export function withEditsIgnored(live: KubeObject, hadRelease: boolean): KubeObject {
   if (!hadRelease && groupKindOf(live) !== '/Secret') return live;
   const managedFields = managedFieldsOf(live).map((entry) =>
     entry.manager === 'kubectl-edit' ? { ...entry, manager: 'kubectl-edit-kept' } : entry,

@@ -4,7 +4,7 @@ import type { Release } from '../../api/release.ts';
 import { isGenerated } from './data.ts';
 
 /** The entry with its record, which is written once. @param change the change that removes it now */
-export function asLeaving(
+export function asPendingPrune(
   entry: InventoryEntry,
   change: Leaving,
   release: Pick<Release, 'status'>,

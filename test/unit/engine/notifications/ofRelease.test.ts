@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Release, ReleaseStatus } from '../../../../api/release.ts';
 import { FORMATS } from '../../../../api/notifications.ts';
 import { releaseMessage } from '../../../../engine/notifications/messages.ts';
-import { deletionNews, withNews } from '../../../../engine/notifications/news.ts';
+import { deletionNotifications, withNotifications } from '../../../../engine/notifications/ofRelease.ts';
 import { condition, digest } from '../../plugin/release.ts';
 import type { ReadyReason } from '../../../../api/conditions.ts';
 
@@ -32,10 +32,10 @@ function eventsOf(steps: readonly (string | number)[]): string {
       const { notified } = status;
       const next =
         typeof step === 'number' ? status : { ...statusOf(render, reason), ...(notified && { notified }) };
-      const decided = withNews(release, next, new Date(now));
+      const decided = withNotifications(release, next, new Date(now));
       ({ status } = decided);
-      expect(withNews(release, status, new Date(now)).news, 'a restart').toEqual([]);
-      return decided.news.map(({ event }) => event);
+      expect(withNotifications(release, status, new Date(now)).notifications, 'a restart').toEqual([]);
+      return decided.notifications.map(({ event }) => event);
     })
     .join(' ');
 }
@@ -65,11 +65,13 @@ test.each([
 
 test('A failure that is announced later says when, and the deletion of a failing Release ends its failure', () => {
   const notified = { failures: [digest('a')], failing: false, failedAt: '1970-01-01T00:00:00Z' };
-  expect(withNews(release, { ...statusOf('a', 'Degraded'), notified }, new Date(0)).dueAt).toBe(3_600_000);
-  expect(deletionNews({ ...release, status: { notified } })).toEqual([]);
-  expect(deletionNews({ ...release, status: { notified: { ...notified, failing: true } } })).toMatchObject([
-    { event: 'Recovered' },
-  ]);
+  expect(withNotifications(release, { ...statusOf('a', 'Degraded'), notified }, new Date(0)).dueAt).toBe(
+    3_600_000,
+  );
+  expect(deletionNotifications({ ...release, status: { notified } })).toEqual([]);
+  expect(
+    deletionNotifications({ ...release, status: { notified: { ...notified, failing: true } } }),
+  ).toMatchObject([{ event: 'Recovered' }]);
 });
 
 test('Markup and terminal codes in a message stay text, and its length is limited', () => {
@@ -78,8 +80,8 @@ test('Markup and terminal codes in a message stay text, and its length is limite
     'ApplyFailed',
     `a\n<!here> <https://a|b> \u001b[2J\u202e\n${'x'.repeat(9000)}`,
   );
-  const [body] = withNews(release, status, new Date()).news.map(
-    (news) => FORMATS.Slack.event(releaseMessage(release, news)).body,
+  const [body] = withNotifications(release, status, new Date()).notifications.map(
+    (notification) => FORMATS.Slack.event(releaseMessage(release, notification)).body,
   );
   const { text, mrkdwn } = body as { text: string; mrkdwn: boolean };
   expect(text).toContain('&lt;!here&gt; &lt;https://a|b&gt; \ufffd[2J\ufffd');
@@ -88,7 +90,9 @@ test('Markup and terminal codes in a message stay text, and its length is limite
 
 test('Tabs and the line ends of Windows are no control characters in a message, and a cut is shown', () => {
   const status = statusOf('a', 'ApplyFailed', `a\nb\tc\r\n${'x'.repeat(9000)}`);
-  const [text] = withNews(release, status, new Date()).news.map((news) => releaseMessage(release, news).text);
+  const [text] = withNotifications(release, status, new Date()).notifications.map(
+    (notification) => releaseMessage(release, notification).text,
+  );
   expect(text).toMatch(/\n {2}b c\n {2}x+…\n/);
 });
 
@@ -99,10 +103,10 @@ test('A running version that degrades while the next one waits for a sync is ann
     rollout: { state: 'Progressing', renderRef: digest('b'), startedAt: '' },
     health: { healthy: 0, progressing: 0, degraded: 1, unknown: 0 },
   } as const;
-  const { news, status } = withNews(release, waiting, new Date(0));
-  expect(news).toMatchObject([{ event: 'Failed', title: 'Degraded (WaitingForSync)' }]);
+  const { notifications, status } = withNotifications(release, waiting, new Date(0));
+  expect(notifications).toMatchObject([{ event: 'Failed', title: 'Degraded (WaitingForSync)' }]);
   const synced = { ...status, ...statusOf('b', 'DryRunFailed') };
-  expect(withNews(release, synced, new Date(0)).news).toMatchObject([{ event: 'Failed' }]);
+  expect(withNotifications(release, synced, new Date(0)).notifications).toMatchObject([{ event: 'Failed' }]);
 });
 
 test('A message about a commit that cannot be rendered names that commit', () => {
@@ -112,8 +116,8 @@ test('A message about a commit that cannot be rendered names that commit', () =>
     lastAttempted: { ...lastAttempted, at: '', failure: { stage: 'Render', message: '' } },
     source: { revision: 'b', fetchedAt: '' },
   } satisfies ReleaseStatus;
-  const messages = withNews(release, status, new Date(0)).news.map((news) =>
-    releaseMessage({ ...release, status }, news),
+  const messages = withNotifications(release, status, new Date(0)).notifications.map((notification) =>
+    releaseMessage({ ...release, status }, notification),
   );
   expect(messages).toMatchObject([{ fields: { revision: 'b', renderRef: undefined } }]);
 });
@@ -125,13 +129,13 @@ test.each([
   let before: ReleaseStatus = {};
   const events = (['Progressing', 'RollingBack', 'RolledBack'] as const).map((state) => {
     const stranded = { state, renderRef: digest('b'), revision: '', startedAt: '' };
-    const { status, news } = withNews(
+    const { status, notifications } = withNotifications(
       release,
       { ...before, ...statusOf('c', reason), stranded },
       new Date(0),
     );
     before = status;
-    return news.map(({ event }) => event);
+    return notifications.map(({ event }) => event);
   });
   expect(events).toEqual(expected);
 });
@@ -139,13 +143,13 @@ test.each([
 test('An outage of the version that a rollback has restored is announced', () => {
   const after = (reason: string, { notified }: ReleaseStatus = {}) => {
     const rollout = { state: 'RolledBack', renderRef: digest('b') } as NonNullable<ReleaseStatus['rollout']>;
-    return withNews(
+    return withNotifications(
       release,
       { ...statusOf('b', reason), rollout, ...(notified && { notified }) },
       new Date(0),
     );
   };
   const outage = after('Degraded', after('RolledBack').status);
-  expect(outage.news).toMatchObject([{ event: 'Failed', title: 'Degraded (Degraded)' }]);
-  expect(after('Degraded', outage.status).news).toEqual([]);
+  expect(outage.notifications).toMatchObject([{ event: 'Failed', title: 'Degraded (Degraded)' }]);
+  expect(after('Degraded', outage.status).notifications).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { unlessAborted, within } from '../../runtime/time/clock.ts';
 import { UnreadChanges } from './unreadChanges.ts';
 
 /** What one round of asking has found. */
-export interface Round {
+export interface QueryResult {
   relatives: readonly Relative[];
   /** The keys of the objects that it is about. */
   asked: ReadonlySet<string>;
@@ -23,7 +23,7 @@ const VALID_MS = 30_000;
 /** Changes of other Releases that come faster share a round (ms). */
 const APART_MS = 300;
 
-interface Question {
+interface OwnershipQuery {
   /** The change that it is about. */
   changeId: string;
   awaited: ReadonlySet<string>;
@@ -32,7 +32,7 @@ interface Question {
 
 /** A round that no reconcile has taken yet. */
 interface Open {
-  round: Promise<Round>;
+  result: Promise<QueryResult>;
   stop: AbortController;
   endedMs?: number;
   /** The Releases and sets that have changed since it began. */
@@ -43,13 +43,13 @@ interface Open {
  * The questions of Releases to their neighbors, whether these want objects that are about to be deleted. A round goes on beside the
  * reconciles of its Release, so that a slow neighbor holds nothing else up.
  */
-export class Questions {
+export class OwnershipQueries {
   /** The changes of specs and sources in this shard. After a start, each may have changed. */
   readonly unread = new UnreadChanges();
   /** How long an object waits for an answer. */
   readonly limitMs: number;
   readonly #wake: (release: string, delayMs?: number) => void;
-  readonly #questions = new Map<string, Question>();
+  readonly #ownershipQueries = new Map<string, OwnershipQuery>();
 
   constructor(
     releases: Pick<Reflector<Release>, 'addHandler'>,
@@ -62,7 +62,7 @@ export class Questions {
       onAdd: changed,
       onDelete: changed,
       onUpdate: (release, before) => {
-        if (this.#questions.size > 0 && factsOf(release) !== factsOf(before)) changed(release);
+        if (this.#ownershipQueries.size > 0 && factsOf(release) !== factsOf(before)) changed(release);
       },
     });
   }
@@ -76,37 +76,37 @@ export class Questions {
   async ask(
     key: string,
     changeId: string,
-    start: (signal: AbortSignal) => Promise<Round>,
+    start: (signal: AbortSignal) => Promise<QueryResult>,
     signal: AbortSignal,
-  ): Promise<Round | undefined> {
-    const isFirst = this.#questions.get(key)?.changeId !== changeId;
+  ): Promise<QueryResult | undefined> {
+    const isFirst = this.#ownershipQueries.get(key)?.changeId !== changeId;
     if (isFirst) this.forget(key);
-    const question = this.#questions.getOrInsertComputed(key, () => ({ changeId, awaited: new Set() }));
-    if (performance.now() - (question.open?.endedMs ?? Infinity) > VALID_MS) question.open = undefined;
+    const query = this.#ownershipQueries.getOrInsertComputed(key, () => ({ changeId, awaited: new Set() }));
+    if (performance.now() - (query.open?.endedMs ?? Infinity) > VALID_MS) query.open = undefined;
     // Without a wait so far, the Release expects to end its prune in this reconcile.
-    const patienceMs = question.open === undefined && question.awaited.size === 0 ? FIRST_MS : FURTHER_MS;
-    const open = (question.open ??= opened(start));
-    const ended = Promise.allSettled([open.round]).then(() => (open.endedMs ??= performance.now()));
+    const patienceMs = query.open === undefined && query.awaited.size === 0 ? FIRST_MS : FURTHER_MS;
+    const open = (query.open ??= opened(start));
+    const ended = Promise.allSettled([open.result]).then(() => (open.endedMs ??= performance.now()));
     if (!(await unlessAborted(within(ended, patienceMs), signal))) {
       void ended.then(() => (open.stop.signal.aborted ? undefined : this.#wake(key)));
       return undefined;
     }
-    question.open = undefined;
-    const round = await open.round;
-    question.awaited = round.awaited;
-    if (round.awaited.size === 0) this.#questions.delete(key);
-    else if ([...round.awaited].some((name) => open.changed.has(name))) this.#wake(key, APART_MS);
-    return round;
+    query.open = undefined;
+    const result = await open.result;
+    query.awaited = result.awaited;
+    if (result.awaited.size === 0) this.#ownershipQueries.delete(key);
+    else if ([...result.awaited].some((name) => open.changed.has(name))) this.#wake(key, APART_MS);
+    return result;
   }
 
   /** Ends the question of a Release that has nothing to delete, or is gone. */
   forget(key: string): void {
-    this.#questions.get(key)?.open?.stop.abort();
-    this.#questions.delete(key);
+    this.#ownershipQueries.get(key)?.open?.stop.abort();
+    this.#ownershipQueries.delete(key);
   }
 
   stop(): void {
-    for (const key of this.#questions.keys()) this.forget(key);
+    for (const key of this.#ownershipQueries.keys()) this.forget(key);
   }
 
   #changed(release: Release): void {
@@ -115,16 +115,16 @@ export class Questions {
       storeKey(release),
       ...(set === undefined ? [] : [storeKey({ ...release.metadata, name: set })]),
     ];
-    for (const [key, { open, awaited }] of this.#questions) {
+    for (const [key, { open, awaited }] of this.#ownershipQueries) {
       if (open !== undefined) for (const name of names) open.changed.add(name);
       else if (names.some((name) => awaited.has(name))) this.#wake(key, APART_MS);
     }
   }
 }
 
-function opened(start: (signal: AbortSignal) => Promise<Round>): Open {
+function opened(start: (signal: AbortSignal) => Promise<QueryResult>): Open {
   const stop = new AbortController();
-  return { round: start(stop.signal), stop, changed: new Set() };
+  return { result: start(stop.signal), stop, changed: new Set() };
 }
 
 /** All that an answer depends on. */

@@ -11,9 +11,9 @@ import {
   afterFailure,
   afterPass,
   crashingPods,
-  dueTrial,
-  type Trial,
-} from '../../../engine/rollout/probation.ts';
+  dueCrashCheck,
+  type CrashCheck,
+} from '../../../engine/rollout/baking.ts';
 import { anyUnhealthy } from '../../../engine/rollout/rollout.ts';
 import { healthOfRender } from '../../../engine/status/renderHealth.ts';
 import type { ObjectHealth } from '../../../engine/waves/gate.ts';
@@ -44,18 +44,18 @@ export async function judgePods(
   const mayBeHealthy = (): boolean =>
     current.inventory.isListedFor(renderRef) &&
     !anyUnhealthy({ ...healthOfRender(current.plan, healthReader(given, current)), renderRef }, renderRef);
-  const trial = dueTrial(release, { renderRef, mayBeHealthy }, services.now().getTime());
-  if (trial === undefined) return { run: given, current };
-  const isWanted = trial.renderRef === renderRef;
-  const plan = isWanted ? current.plan : await storedPlan(given, trial.renderRef);
-  const crashing = await crashingWorkloads(given, plan, trial);
+  const check = dueCrashCheck(release, { renderRef, mayBeHealthy }, services.now().getTime());
+  if (check === undefined) return { run: given, current };
+  const isWanted = check.renderRef === renderRef;
+  const plan = isWanted ? current.plan : await storedPlan(given, check.renderRef);
+  const crashing = await crashingWorkloads(given, plan, check);
   const { status = {} } = stored.release;
-  if (crashing.size > 0) await stored.write(afterFailure(status, trial));
-  else if (trial.isLast) await stored.write(afterPass(status));
+  if (crashing.size > 0) await stored.write(afterFailure(status, check));
+  else if (check.isLast) await stored.write(afterPass(status));
   const run = { ...given, release: stored.release };
   if (crashing.size === 0) return { run, current };
   if (isWanted) return { run, current: { ...current, crashing } };
-  const message = `pods of render ${trial.renderRef} keep crashing, so no rollback returns to it`;
+  const message = `pods of render ${check.renderRef} keep crashing, so no rollback returns to it`;
   report(services, release, { type: 'Warning', reason: 'PodsCrashing', action: 'RollOut', message });
   return { run, current };
 }
@@ -73,13 +73,13 @@ async function storedPlan({ services, release }: ReleaseRun, renderRef: string):
 async function crashingWorkloads(
   run: ReleaseRun,
   plan: Plan | undefined,
-  trial: Trial,
+  check: CrashCheck,
 ): Promise<Map<string, ObjectHealth>> {
   const { services, release } = run;
   const unreadable: string[] = [];
   let earlier: Promise<Plan | undefined> | undefined;
   const isChanged = async ({ key, object }: PlannedObject): Promise<boolean> => {
-    const before = trial.previous && (await (earlier ??= storedPlan(run, trial.previous.renderRef)));
+    const before = check.previous && (await (earlier ??= storedPlan(run, check.previous.renderRef)));
     const old: KubeObject | undefined =
       before && workloadsOf(before).find((one) => keyString(one.key) === keyString(key))?.object;
     return old === undefined || !isDeepStrictEqual(templateOf(old), templateOf(object));
@@ -93,16 +93,16 @@ async function crashingWorkloads(
       })) ?? {};
     const now = services.now().getTime();
     // The earlier render is only read if a pod crashes.
-    if (crashingPods(pods, trial, { isChanged: true, now }).length === 0) return [];
-    const [worst] = podGroups(crashingPods(pods, trial, { isChanged: await isChanged(workload), now }), {
+    if (crashingPods(pods, check, { isChanged: true, now }).length === 0) return [];
+    const [worst] = podGroups(crashingPods(pods, check, { isChanged: await isChanged(workload), now }), {
       now,
     });
     if (worst === undefined) return [];
     const message = oneLine(`its pods keep crashing: ${podGroupText(worst)}`);
-    return [[keyString(workload.key), { state: 'Degraded', message, since: trial.dueAt }]];
+    return [[keyString(workload.key), { state: 'Degraded', message, since: check.dueAt }]];
   };
   const found = await pMap(plan === undefined ? [] : workloadsOf(plan), judge, { concurrency: AT_ONCE });
-  if (unreadable.length > 0 && trial.isLast) {
+  if (unreadable.length > 0 && check.isLast) {
     const message = `whether the pods of ${unreadable[0] ?? ''} keep crashing is not known: allow the ServiceAccount of the Release to list pods`;
     report(services, release, { type: 'Warning', reason: 'PodsNotChecked', action: 'RollOut', message });
   }

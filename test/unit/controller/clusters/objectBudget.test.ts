@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ObjectRoom } from '../../../../controller/clusters/objectRoom.ts';
+import { ObjectBudget } from '../../../../controller/clusters/objectBudget.ts';
 import type { ApiRequest, Transport } from '../../../../kube/transport/transport.ts';
 
 const MIB = 1024 * 1024;
@@ -30,7 +30,7 @@ async function drain(transport: Transport): Promise<number> {
 }
 
 /** With a heap of 1 MiB, the clusters of a namespace may have 153 objects. */
-const room = (): ObjectRoom => new ObjectRoom(MIB);
+const room = (): ObjectBudget => new ObjectBudget(MIB);
 
 test('A list without an end is stopped, and lists of other namespaces are not', async () => {
   const rooms = room();
