@@ -53,6 +53,11 @@ const RAW_POLICY = {
     ':matches(MemberExpression[property.name=/^(sync|failure)Policy$/], ObjectPattern > Property[key.name=/^(sync|failure)Policy$/])',
   message: 'Read it with policyOf of engine/objects/policy.ts, which knows the defaults.',
 };
+const VERSION_FIELDS = '/^(lastAttempted|lastSuccessful|lastHealthy|probation|stranded|unfinished)$/';
+const RAW_VERSION = {
+  selector: `:matches(MemberExpression[property.type="Identifier"][property.name=${VERSION_FIELDS}], ObjectPattern > Property[key.name=${VERSION_FIELDS}])`,
+  message: 'Ask api/version.ts, which has the phases of a version and selectors such as appliedVersion.',
+};
 const CLOCK = { selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: PURE };
 
 export default defineConfig({
@@ -101,12 +106,21 @@ export default defineConfig({
           { object: 'crypto', property: 'randomUUID', message: PURE },
           { property: 'getRandomValues', message: PURE },
         ],
-        'eslint-js/no-restricted-syntax': ['error', CLOCK, RAW_POLICY],
+        'eslint-js/no-restricted-syntax': ['error', CLOCK, RAW_POLICY, RAW_VERSION],
       },
     },
     {
+      files: ['{runtime,kube,source,apply,webhook,dashboard}/**'],
+      rules: { 'eslint-js/no-restricted-syntax': ['error', RAW_VERSION] },
+    },
+    {
       files: ['controller/**', 'client/**', 'plugin/**'],
-      rules: { 'eslint-js/no-restricted-syntax': ['error', RAW_POLICY] },
+      rules: { 'eslint-js/no-restricted-syntax': ['error', RAW_POLICY, RAW_VERSION] },
+    },
+    {
+      // These write the fields of the versions.
+      files: ['engine/{status,rollout,migrate}/**'],
+      rules: { 'eslint-js/no-restricted-syntax': ['error', CLOCK, RAW_POLICY] },
     },
     {
       // These write the fields, or read that of a webhook.
@@ -116,11 +130,16 @@ export default defineConfig({
         'plugin/install/fromGit.ts',
         'plugin/doctor/webhookChecks.ts',
       ],
-      rules: { 'eslint-js/no-restricted-syntax': 'off' },
+      rules: { 'eslint-js/no-restricted-syntax': ['error', RAW_VERSION] },
     },
     {
       // These define, check or write the fields.
-      files: ['api/**', 'engine/admission/**', 'engine/import/**', 'engine/objects/policy.ts'],
+      files: ['engine/admission/**', 'engine/import/**'],
+      rules: { 'eslint-js/no-restricted-syntax': ['error', CLOCK, RAW_VERSION] },
+    },
+    {
+      // These are the readers. The policy has a field `stranded` too.
+      files: ['api/**', 'engine/objects/policy.ts'],
       rules: { 'eslint-js/no-restricted-syntax': ['error', CLOCK] },
     },
     {

@@ -2,6 +2,7 @@
 import pMap from 'p-map';
 import type { KubeObject } from '../../api/object.ts';
 import type { ChartRender, Release } from '../../api/release.ts';
+import { isAppliedVersion } from '../../api/version.ts';
 import { keptKeysOf, nameOfKey } from '../../engine/chart/generated.ts';
 import { withoutPaths } from '../../engine/drift/ignoredFields.ts';
 import { planFor } from '../../engine/plan/chartPlan.ts';
@@ -34,7 +35,7 @@ export async function overwrittenOn(
   const { status = {} } = release;
   const known = status.chart?.renders.find(({ input }) => input === chart?.input);
   if (chart === undefined || known?.output === undefined) return [];
-  const isApplied = known.renderRef === status.lastSuccessful?.renderRef;
+  const isApplied = isAppliedVersion(status, known.renderRef);
   const compare = async (planned: PlannedObject): Promise<Overwritten[]> => {
     const { key, object, updatePolicy, yielded = [], allowed = [], placeholders = [] } = planned;
     if (updatePolicy === 'Once' || isAtRest(planned)) return [];

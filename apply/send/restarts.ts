@@ -3,6 +3,7 @@
 import pMap from 'p-map';
 import type { KubeObject, ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { appliedVersion } from '../../api/version.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { followsSettings, restartMarkFor, SettingChanges } from '../../engine/plan/restarts.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
@@ -55,7 +56,7 @@ export async function findRestarts(plan: Plan, scope: RestartScope): Promise<Res
     if (settings.length === 0) return;
     const liveMark = await scope.markOf(planned);
     if (liveMark === mark) return;
-    const reached = inventory?.get(key)?.health?.renderRef ?? status.lastSuccessful?.renderRef;
+    const reached = inventory?.get(key)?.health?.renderRef ?? appliedVersion(status)?.renderRef;
     // The inventory is written after the apply, so after an interruption only the mark names the last version.
     const marked = byMark.get(liveMark ?? '');
     const isOlder = order.includes(reached) && order.indexOf(marked) > order.indexOf(reached);

@@ -1,6 +1,7 @@
 import type { InventoryEntry, Wait } from '../../api/inventory.ts';
 import { keyString, type ObjectKey } from '../../api/object.ts';
 import type { JobRecord, ReleaseStatus } from '../../api/release.ts';
+import { fallbackVersion, isAppliedVersion } from '../../api/version.ts';
 import { defined, omit, sameJson } from '../../engine/objects/value.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 
@@ -13,14 +14,10 @@ export function entryKey(entry: ObjectKey): ObjectKey {
 }
 
 /** Whether the object was adopted, and no render with it was healthy. Without healthAssessment, it has to be applied whole. */
-export function isUnproven(
-  entry: InventoryEntry,
-  { lastHealthy, lastSuccessful }: ReleaseStatus = {},
-): boolean {
-  return (
-    entry.unproven === true &&
-    [lastHealthy, lastSuccessful].some((last) => last?.renderRef !== entry.renderRef)
-  );
+export function isUnproven({ unproven, renderRef }: InventoryEntry, status?: ReleaseStatus): boolean {
+  const hasSucceeded =
+    fallbackVersion(status)?.renderRef === renderRef && isAppliedVersion(status, renderRef);
+  return unproven === true && !hasSucceeded;
 }
 
 /**

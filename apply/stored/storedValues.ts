@@ -1,6 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import { LRUCache } from 'lru-cache';
 import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
+import { appliedVersion, fallbackVersion, wantedVersion } from '../../api/version.ts';
 import { type FoundChunk, listChunks, readRender } from './renderSecrets.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -11,8 +12,11 @@ const lists = new WeakMap<KubeClient, LRUCache<string, string[]>>();
 
 /** The secret values of the versions whose objects may still be on the cluster; none if the user may not read their renders. */
 export async function storedValues(client: KubeClient, release: Release): Promise<string[]> {
-  const { lastAttempted, lastSuccessful, lastHealthy, rollout, history = [] } = release.status ?? {};
-  const versions = [lastAttempted, lastSuccessful, lastHealthy, rollout, ...history.slice(0, 2)];
+  const { rollout, history = [] } = release.status ?? {};
+  const wanted = wantedVersion(release.status);
+  const applied = appliedVersion(release.status);
+  const fallback = fallbackVersion(release.status);
+  const versions = [wanted, applied, fallback, rollout, ...history.slice(0, 2)];
   const known = lists.getOrInsertComputed(client, () => new LRUCache<string, string[]>({ max: 1_000 }));
   let listing: Promise<FoundChunk[]> | undefined;
   const valuesOf = async (renderRef: string): Promise<string[]> => {

@@ -10,6 +10,7 @@ import {
   withoutManagedFields,
 } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { appliedVersion, wantedVersion } from '../../api/version.ts';
 import { type Event, EVENTS, podsOf } from '../../apply/live/pods.ts';
 import { omit, sameJson } from '../../engine/objects/value.ts';
 import { podState } from '../../engine/pods/podState.ts';
@@ -67,10 +68,9 @@ async function withoutSecrets(
     StoredRenders.of(session, release),
     tellingOf(session, release),
   ]);
-  const { lastSuccessful, lastAttempted } = release.status ?? {};
-  const applied = store.held.filter((one) =>
-    [lastSuccessful, lastAttempted].some((its) => its?.renderRef === one),
-  );
+  const lastApplied = appliedVersion(release.status);
+  const wanted = wantedVersion(release.status);
+  const applied = store.held.filter((one) => [lastApplied, wanted].some((its) => its?.renderRef === one));
   const renders = await pMap(applied, (renderRef) => store.read({ renderRef, number: undefined }));
   const secrecy = secrecyFor(...renders);
   const versions = renders.flatMap((one) => byKey(objectsOfStored(one)).get(keyString(keyOf(object))) ?? []);

@@ -1,8 +1,8 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
+import { lastPassed, wantedVersion } from '../../api/version.ts';
 import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollout/versions.ts';
-import { lastPassed } from '../../engine/health/passed.ts';
 import { afterResume, afterSync, afterUnpin } from '../../engine/summary/afterChange.ts';
 import { isPinHeldUp } from '../state/heldPin.ts';
 import type { Offer } from './protocol.ts';
@@ -31,8 +31,8 @@ export function releaseOffers(release: Release, isMember: boolean): Offer[] {
     spec.suspend === true
       ? [resume(release)]
       : draftsFor(release).filter(({ wish }) => !isMember || wish.verb !== 'release pin');
-  const { source, lastAttempted } = status;
-  const applied = lastAttempted?.renderRef;
+  const { source } = status;
+  const applied = wantedVersion(status)?.renderRef;
   return drafts.map((draft) => {
     if (draft.preview === undefined) return offerOf(draft, metadata);
     const wanted = draft.preview.to === undefined ? [source?.revision, source?.bases] : [];
@@ -134,14 +134,15 @@ function forcedPin(release: Release): Draft[] {
 
 /** The version to go back to: the last healthy one, or if that is the current one, the last good one before it. */
 export function versionBefore(release: Release): Pick<Version, 'number' | 'renderRef'> | undefined {
-  const { history = [], lastAttempted } = release.status ?? {};
+  const { history = [] } = release.status ?? {};
+  const attempted = wantedVersion(release.status);
   const healthy = history.find(({ renderRef }) => renderRef === lastPassed(release)?.renderRef);
-  if (healthy !== undefined && healthy.renderRef !== lastAttempted?.renderRef) return healthy;
+  if (healthy !== undefined && healthy.renderRef !== attempted?.renderRef) return healthy;
   const versions = versionsOf(release);
   // A render that was applied again is older than those that it has replaced.
   return goodVersionBefore(
-    versions,
-    versions.findLastIndex(({ renderRef }) => renderRef === lastAttempted?.renderRef),
+    release,
+    versions.findLastIndex(({ renderRef }) => renderRef === attempted?.renderRef),
   );
 }
 

@@ -1,6 +1,7 @@
 import { clusterName } from '../../api/clusterRef.ts';
 import { limitText } from '../../api/duration.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
+import { lastPassed, wantedVersion } from '../../api/version.ts';
 import { warningsOf, withPods } from '../why/readWhy.ts';
 import { defined } from '../../engine/objects/value.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
@@ -26,7 +27,6 @@ import type { Watched } from './watched.ts';
 import { withFlags } from './userAction.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
-import { lastPassed } from '../../engine/health/passed.ts';
 import { versionName } from '../text/versions.ts';
 import { readWaveObjects } from './waveObjects.ts';
 import { hidingFor } from '../pods/hiding.ts';
@@ -187,7 +187,7 @@ function podLine(group: PodGroup): string {
 
 /** From the last good version to the one that was tried last, even if that was rolled back. */
 function comparedIn(release: Release): Pick<ReleasePage, 'compared'> {
-  const { renderRef: to } = release.status?.lastAttempted ?? {};
+  const { renderRef: to } = wantedVersion(release.status) ?? {};
   const before = versionBefore(release);
   if (to === undefined || before === undefined) return {};
   const tried = release.status?.history?.find(({ renderRef }) => renderRef === to) ?? { renderRef: to };

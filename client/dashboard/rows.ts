@@ -3,6 +3,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
+import { appliedVersion } from '../../api/version.ts';
 import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
 import { type ListedState, STATES, type StateName } from '../../engine/summary/listedState.ts';
@@ -91,10 +92,11 @@ export function podCauseOf(groups: readonly PodGroup[]): { pods?: PodCause } {
 
 /** What is applied. The revision of manifests in the cluster is only a digest, which says nothing. */
 function versionText({ spec, status = {} }: Release): string {
-  const { lastSuccessful, history = [], report } = status;
-  if (lastSuccessful === undefined) return '';
-  const number = history.find(({ renderRef }) => renderRef === lastSuccessful.renderRef)?.number;
-  const revision = hasOwnRevisions(spec.source) ? shortRevision(lastSuccessful.revision) : undefined;
+  const { history = [], report } = status;
+  const applied = appliedVersion(status);
+  if (applied === undefined) return '';
+  const number = history.find(({ renderRef }) => renderRef === applied.renderRef)?.number;
+  const revision = hasOwnRevisions(spec.source) ? shortRevision(applied.revision) : undefined;
   return printable([number && `#${number}`, report?.version ?? revision].filter(Boolean).join(' · '));
 }
 

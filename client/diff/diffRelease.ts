@@ -1,5 +1,6 @@
 import { keyOf, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { appliedVersion } from '../../api/version.ts';
 import { hooksOf } from '../../engine/hooks/hook.ts';
 import { Inventory } from '../../apply/stored/inventory.ts';
 import type { ObjectPreview } from '../../apply/preview/objectPreview.ts';
@@ -142,7 +143,7 @@ function dueHooks(
   plan: Plan,
   previews: readonly ObjectPreview[],
 ): string[] {
-  const applied = release.status?.lastSuccessful?.renderRef;
+  const applied = appliedVersion(release.status)?.renderRef;
   if (
     applied === undefined
       ? previews.length > 0 && previews.every(({ action }) => action === 'unchanged')

@@ -42,7 +42,7 @@ export async function changesOf(session: Session, release: Release, since: numbe
   for (const [index, version] of versions.entries()) {
     if (Date.parse(version.at) < since) continue;
     const before = versions[index + 1];
-    const good = version.outcome === 'Restored' ? undefined : goodVersionBefore(versions, index);
+    const good = version.outcome === 'Restored' ? undefined : goodVersionBefore(release, index);
     const goBack = `kubectl convoy release pin ${name} -n ${namespace} --to ${good?.number} --reason TEXT`;
     changes.push({
       namespace,

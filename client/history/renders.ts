@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
+import { isWantedVersion } from '../../api/version.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
 import {
@@ -44,7 +45,7 @@ export async function compareRenders(
   const before = resolveReference(from, release, store.held);
   const after = resolveReference(to, release, store.held);
   const isUnstored =
-    after.renderRef === release.status?.lastAttempted?.renderRef && !store.held.includes(after.renderRef);
+    isWantedVersion(release.status, after.renderRef) && !store.held.includes(after.renderRef);
   const [was, is] = [
     await store.read(before),
     await (isUnstored ? fromSource(session, release, after) : store.read(after)),

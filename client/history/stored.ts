@@ -6,6 +6,7 @@ import {
   type StoredRender,
   unpackRender,
 } from '../../api/storedRender.ts';
+import { appliedVersion, fallbackVersion, unfinishedVersions, wantedVersion } from '../../api/version.ts';
 import { type FoundChunk, listChunks, readRender } from '../../apply/stored/renderSecrets.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
@@ -101,8 +102,12 @@ function byNumber(number: number, release: Release): Named {
 
 /** Digests from the status of the Release, then the others in the render store. */
 function knownRenders({ status = {} }: Release, held: readonly string[]): string[] {
-  const { history = [], lastHealthy, lastSuccessful, lastAttempted, rollout, pin, unfinished = [] } = status;
-  const named = [...history, ...unfinished, lastHealthy, lastSuccessful, lastAttempted, rollout, pin];
+  const { history = [], rollout, pin } = status;
+  const fallback = fallbackVersion(status);
+  const applied = appliedVersion(status);
+  const wanted = wantedVersion(status);
+  const unfinished = unfinishedVersions(status);
+  const named = [...history, ...unfinished, fallback, applied, wanted, rollout, pin];
   return [...new Set([...named.flatMap((one) => one?.renderRef ?? []), ...held])];
 }
 

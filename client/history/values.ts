@@ -1,3 +1,4 @@
+import { isAppliedVersion } from '../../api/version.ts';
 import { flagsOf, withAssignments } from '../../engine/chart/assignments.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import { merge, merged } from '../../engine/chart/helmRecord.ts';
@@ -34,7 +35,7 @@ export async function readValues(
   );
   const isOfSpec =
     contentTypeOf(spec) === 'helm' &&
-    named.renderRef === status.lastSuccessful?.renderRef &&
+    isAppliedVersion(status, named.renderRef) &&
     versionBehindSpec(release) === undefined;
   const helm = valuesOfVersion(entry) ?? (isOfSpec ? givenValuesIn(spec.content?.helm) : undefined);
   if (helm === undefined)

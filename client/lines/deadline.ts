@@ -1,5 +1,6 @@
 // The deadline of a rollout, and what happens then.
 import type { Release, RolloutStatus } from '../../api/release.ts';
+import { fallbackVersion } from '../../api/version.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { shortDigest } from '../text/text.ts';
 import { rollbackTarget } from '../../engine/rollout/rollout.ts';
@@ -29,7 +30,7 @@ export function rolloutDeadline(release: Release): TimeLimit | undefined {
 
 export function thenText({ spec, status = {} }: Release, { renderRef }: RolloutStatus): string {
   if (!policyOf({ spec }).rollsBack) return 'the rollout fails and the version stays applied';
-  const target = rollbackTarget(status.lastHealthy?.renderRef, renderRef);
+  const target = rollbackTarget(fallbackVersion(status)?.renderRef, renderRef);
   if ('none' in target) return `the rollout fails and the version stays applied: ${target.none}`;
   const number = status.history?.find((entry) => entry.renderRef === target.renderRef)?.number;
   return `the Release is rolled back to ${number === undefined ? shortDigest(target.renderRef) : `#${number} of its history`}`;

@@ -4,6 +4,7 @@ import { RESOURCES } from '../../api/group.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
+import { appliedVersion } from '../../api/version.ts';
 import { CliProblem, type Warn } from '../base/problem.ts';
 import { asShown } from '../session/controllers.ts';
 import { getNamed } from '../session/get.ts';
@@ -120,7 +121,7 @@ export function originOf(
   { metadata: { annotations = {} }, spec, status }: Release,
   of: 'running' | 'wanted' = 'running',
 ): string {
-  const { revision = '' } = (of === 'running' ? status?.lastSuccessful : undefined) ?? {};
+  const { revision = '' } = (of === 'running' ? appliedVersion(status) : undefined) ?? {};
   const { source, content } = spec;
   const applied = revision.match(/(?<=sha1:)\w+/g);
   const commits = applied ?? [source, content?.helm?.valuesSource].flatMap((one) => one?.git?.commit ?? []);

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../api/cluster.ts';
 import type { ConditionType, ReadyReason } from '../../api/conditions.ts';
 import type { Condition, Release } from '../../api/release.ts';
+import { wantedVersion } from '../../api/version.ts';
 import { detailsIn, isOver, type ListedState, listedStateOf } from '../../engine/summary/listedState.ts';
 import { sentence } from '../../api/text.ts';
 import type { Tone } from '../text/text.ts';
@@ -62,12 +63,13 @@ export function readinessOf(release: Release): Readiness {
  */
 function sinceOf({ metadata, status = {} }: Release, ready: Condition): string {
   if (ready.status === 'True') return ready.lastTransitionTime;
-  const { attempt, lastAttempted } = status;
+  const { attempt } = status;
+  const wanted = wantedVersion(status);
   const begun = [
     ready.lastTransitionTime,
     metadata.deletionTimestamp,
     attempt?.startedAt,
-    lastAttempted?.failure === undefined ? undefined : lastAttempted.at,
+    wanted?.failure === undefined ? undefined : wanted.at,
   ];
   return begun.reduce<string>(
     (last, at = '') => (Date.parse(at) > Date.parse(last) ? at : last),

@@ -2,6 +2,7 @@ import { DEFAULT_SYNC_STRATEGY, DEFAULT_SYNC_TIMEOUT } from '../../api/annotatio
 import { parsePositiveDuration } from '../../api/duration.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import type { Release, WaveProgress } from '../../api/release.ts';
+import { fallbackVersion, wantedVersion } from '../../api/version.ts';
 import {
   type Gate,
   type GateDecision,
@@ -105,8 +106,8 @@ function withoutObjects(release: Release): WaveState[] {
 
 /** The render that is applied or being applied. */
 export function currentRender(release: Release): string | undefined {
-  const { lastHealthy, lastAttempted } = release.status ?? {};
-  return (runsLastHealthy(release.status) ? lastHealthy : lastAttempted)?.renderRef;
+  const { status } = release;
+  return (runsLastHealthy(status) ? fallbackVersion(status) : wantedVersion(status))?.renderRef;
 }
 
 /** The render whose objects are on the cluster: an earlier one while the current one waits or is rejected. */

@@ -1,4 +1,5 @@
 import type { Release } from '../../api/release.ts';
+import { wantedVersion } from '../../api/version.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 
 /** Says "signed by" only if that is true of the whole version. @returns undefined without a signer */
@@ -17,13 +18,14 @@ export function signatureText({
 
 /** Of the fetched source. If another version runs, as after a rollback, and differs in this, of that one. */
 export function signatureOf(release: Release): string | undefined {
-  const { source, lastAttempted, history = [] } = release.status ?? {};
+  const { source, history = [] } = release.status ?? {};
+  const wanted = wantedVersion(release.status);
   const fetched = source && signatureText(source);
   const [newest] = versionsOf(release);
   const running = history.find(({ renderRef }) => renderRef === newest?.renderRef);
   if (fetched === undefined || running === undefined) return fetched;
   // A revision that gives the same render gets no entry in the history.
-  const isFetched = [running, lastAttempted].some(
+  const isFetched = [running, wanted].some(
     (one) => one?.renderRef === running.renderRef && one.revision === source?.revision,
   );
   const isOther = release.spec.pin !== undefined || newest?.outcome === 'Restored' || !isFetched;

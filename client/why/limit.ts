@@ -1,3 +1,4 @@
+import { fallbackVersion } from '../../api/version.ts';
 import { rolloutDeadline, type TimeLimit } from '../lines/deadline.ts';
 import type { WhyGate, WhyReport } from './whyReport.ts';
 import type { Release } from '../../api/release.ts';
@@ -23,7 +24,7 @@ export function gateOutcome(
   { verdict, wave, after, onFailure, goesBack }: WhyGate,
   { spec, status }: Release,
 ): string {
-  const lastHealthy = shortDigest(status?.lastHealthy?.renderRef ?? '');
+  const lastHealthy = shortDigest(fallbackVersion(status)?.renderRef ?? '');
   // A failed wave ends the sync request.
   const again = policyOf({ spec }).isManual && spec.pin === undefined ? ' and you request a sync again' : '';
   const goesOn = `wave ${wave} is applied when wave ${after} is healthy`;

@@ -1,7 +1,12 @@
+// Rebuilds an incomplete inventory before the deletion of a Release relies on it.
+//
+// Example: a user deletes a part of the inventory of a suspended Release, so no reconcile restores it. Then the Release is deleted. The objects
+// of its last renders are listed again. They have no UID, so they are deleted only if their labels and field managers prove who applied them.
 import { FINALIZER, RELEASE_LABEL } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
+import { appliedVersion, wantedVersion } from '../../api/version.ts';
 import { entryKey, Inventory } from '../../apply/stored/inventory.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { isNotFound, unless } from '../../kube/transport/errors.ts';
@@ -11,11 +16,6 @@ import type { InventoryStore } from '../store/inventory.ts';
 import { listBeforeApply } from '../release/rendering/listing.ts';
 import { planRender } from '../release/rendering/render.ts';
 
-/**
- * If a user has deleted a part of the inventory of a suspended Release, nothing has restored it. Before the deletion relies on the
- * inventory, this lists the objects of the last renders again, as the store has them. They have no UID, so that only objects are deleted
- * whose labels and field managers prove that the Release has applied them.
- */
 export async function restoreInventory(
   services: Services,
   release: Release,
@@ -25,7 +25,7 @@ export async function restoreInventory(
   // Once the deletion is under way, parts are missing because it has deleted them.
   const isUnderWay = conditionOf(status.conditions, 'Applied')?.reason === 'Deleting';
   if (isUnderWay || !store.isIncomplete || (await hasEnded(services, release))) return;
-  const renders = new Set([status.lastAttempted?.renderRef, status.lastSuccessful?.renderRef]);
+  const renders = new Set([wantedVersion(status)?.renderRef, appliedVersion(status)?.renderRef]);
   const unreadable: RenderUnreadable[] = [];
   for (const renderRef of renders) {
     if (renderRef === undefined) continue;

@@ -1,7 +1,12 @@
+// Deletes the objects of a Release between the delete hooks of its chart (docs/reference/content-helm.md, "Delete hooks").
+//
+// Example: a chart has a pre-delete Job that drains a queue. The deletion starts that Job, and waits. When it has succeeded, the objects are
+// deleted, and then the post-delete hooks run. Each hook runs once, unless it has failed and a user requests a sync.
 import { SYNC } from '../../api/annotations.ts';
 import type { HookStatus, Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { parseSyncRequest } from '../../api/syncRequest.ts';
+import { appliedVersion, wantedVersion } from '../../api/version.ts';
 import { hooksOf, isDeletePhase } from '../../engine/hooks/hook.ts';
 import { beginSync, hasPassed, type HookRecord } from '../../engine/hooks/sync.ts';
 import { planOf } from '../../engine/plan/plan.ts';
@@ -16,19 +21,15 @@ export function hasDeleteHooks({ status }: Release): boolean {
   return status?.hooks?.some(({ phase }) => isDeletePhase(phase)) === true;
 }
 
-/**
- * Deletes the objects of a Release between the delete hooks of its chart (docs/reference/content-helm.md, "Delete hooks"). Each hook runs once,
- * unless it has failed and a user asks again.
- * @returns what blocks the deletion
- */
+/** @returns what blocks the deletion */
 export async function withDeleteHooks(
   run: ReleaseRun,
   deleteObjects: () => Promise<Blocker | undefined>,
 ): Promise<Blocker | undefined> {
   const { services, release, redaction } = run;
   const { status = {} } = release;
-  // Without an inventory, nothing was applied that a hook could clean up.
-  const applied = status.lastSuccessful ?? (status.inventory && status.lastAttempted);
+  // A first version that has stopped halfway has an inventory. Without one, nothing was applied that a hook could clean up.
+  const applied = appliedVersion(status) ?? (status.inventory && wantedVersion(status));
   if (applied?.renderRef === undefined) return await deleteObjects();
   const { renderRef, revision = '' } = applied;
   const rendered = await services.renders
@@ -61,7 +62,7 @@ function requestOf({ metadata }: Release): string | undefined {
   return 'invalid' in request ? undefined : request.id;
 }
 
-/** A new request begins a phase that has failed again. */
+/** The record to go on with. After a failure, a new sync request starts the failed phase again. */
 function continued(record: HookRecord, fresh: HookRecord): HookRecord {
   const hasFailed = record.hooks.some(({ state }) => state === 'Failed');
   if (!hasFailed || fresh.sync === undefined || record.sync?.request === fresh.sync.request) return record;

@@ -1,4 +1,7 @@
 // Follows a preSync hook after its timeout (docs/reference/hooks.md, "A running hook may finish").
+//
+// Example: a migration needs 20 minutes, and its timeout is 5. The sync fails after 5 minutes, but the Job keeps running, and its status has
+// `runsOn`. No other hook starts beside it. When the Job ends or has no working pod, that mark is removed.
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { unlessNamespaceGone } from '../../apply/live/liveObjects.ts';

@@ -1,19 +1,22 @@
+// Runs the pre-rollback and post-rollback hooks of a chart (docs/reference/content-helm.md, "Rollback hooks").
+//
+// Example: v2 fails, and the render of v1 has a pre-rollback Job. That hook is added to the record of the failed sync, and runs before the
+// objects of v1 are applied, as with `helm rollback`.
 import type { ReleaseStatus } from '../../api/release.ts';
+import { isAppliedVersion } from '../../api/version.ts';
 import { isRollbackPhase } from '../../engine/hooks/hook.ts';
 import { pending, type HookRecord, UNTIL_HEALTHY } from '../../engine/hooks/sync.ts';
 import { ReconcileError } from '../base/reconcileError.ts';
 import { type HookRunner } from './hookRunner.ts';
 import { failureText, textOf } from '../../engine/hooks/texts.ts';
 
-// The pre-rollback and post-rollback hooks of a chart (docs/reference/content-helm.md, "Rollback hooks").
-
 /** Whether a pin to a render takes anything back. One that only holds the present version does not. */
-export function isGoingBack(
-  { lastSuccessful, hookSync, hooks = [], rollout }: ReleaseStatus,
-  to: string,
-): boolean {
-  if (lastSuccessful?.renderRef !== to) return true;
+export function isGoingBack(status: ReleaseStatus, to: string): boolean {
+  const { hookSync, hooks = [], rollout } = status;
+  if (!isAppliedVersion(status, to)) return true;
+  // A rollback hook that has failed gets another try.
   if (hooks.some(({ phase, state }) => isRollbackPhase(phase) && state === 'Failed')) return true;
+  // No object of a later version is applied, but its hooks have run, and no rollback has undone them.
   const hasRun = hooks.some(({ object, startedAt }) => object !== undefined && startedAt !== undefined);
   return hasRun && hookSync?.renderRef !== to && rollout?.state !== 'RolledBack';
 }

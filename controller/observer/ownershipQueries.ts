@@ -1,6 +1,7 @@
 import { SET_LABEL } from '../../api/annotations.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { appliedVersion, wantedVersion } from '../../api/version.ts';
 import type { Relative } from '../../engine/prune/snapshot.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
@@ -129,14 +130,16 @@ function opened(start: (signal: AbortSignal) => Promise<QueryResult>): Open {
 
 /** All that an answer depends on. */
 function factsOf({ metadata, status = {} }: Release): string {
-  const { source, inputs, lastAttempted, lastSuccessful, inventory, awaited, attempt } = status;
+  const { source, inputs, inventory, awaited, attempt } = status;
+  const wanted = wantedVersion(status);
+  const applied = appliedVersion(status);
   return JSON.stringify([
     metadata.generation,
     metadata.labels,
     source,
     inputs,
-    lastAttempted,
-    lastSuccessful,
+    wanted,
+    applied,
     inventory,
     awaited,
     attempt?.kind,

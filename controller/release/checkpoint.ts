@@ -1,3 +1,5 @@
+// Writes the checkpoint of a status to the inventory, together with the health of the objects. That comes before the status is written, so
+// that a backup has all that a user has seen. engine/status/checkpoint.ts says what a checkpoint is.
 import { storeKey } from '../../api/object.ts';
 import type { ReleaseStatus } from '../../api/release.ts';
 import { defined } from '../../engine/objects/value.ts';
@@ -11,11 +13,7 @@ import { targetOf } from './start/target.ts';
 /** After a failed write (ms). */
 const RETRY_MS = 10_000;
 
-/**
- * Records the target in a status, and writes its checkpoint to the inventory, together with the health of the objects. That comes before
- * the status is written, so that a backup has all that a user has seen.
- * @returns `writeAt`: when to write what is left, in milliseconds since the epoch
- */
+/** @returns the status with its `target`; `writeAt`: when to write what is left, in milliseconds since the epoch */
 export async function storeCheckpoint(
   run: ReleaseRun,
   given: ReleaseStatus,

@@ -1,6 +1,7 @@
 import type { Release, ReleaseStatus, Stranded } from '../../api/release.ts';
-import { asStranded, withStranded } from '../../engine/status/stranded.ts';
+import { strandedVersion } from '../../api/version.ts';
 import type { ReleaseRun } from './run.ts';
+import { mergeStrandedView, strandedView } from '../../engine/status/strandedView.ts';
 
 /** The run of the stranded version: its steps read and write a status that is about that version. */
 export function strandedRun(run: ReleaseRun, known: Stranded): ReleaseRun {
@@ -8,11 +9,11 @@ export function strandedRun(run: ReleaseRun, known: Stranded): ReleaseRun {
   const own = {
     get release(): Release {
       const { release } = stored;
-      return { ...release, status: asStranded(release, release.status?.stranded ?? known) };
+      return { ...release, status: strandedView(release, strandedVersion(release.status) ?? known) };
     },
     write: (next: ReleaseStatus): Promise<void> => {
       const { status = {} } = stored.release;
-      return stored.write(withStranded(status, status.stranded ?? known, next));
+      return stored.write(mergeStrandedView(status, strandedVersion(status) ?? known, next));
     },
     hold: (): Promise<void> => stored.hold(),
   };

@@ -7,6 +7,7 @@ import { ENTRIES_PER_SHARD } from '../../api/limits.ts';
 import { keyString, type KubeObject, storeKey } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
+import { appliedVersion } from '../../api/version.ts';
 import { Inventory, shardName, uidOfShard } from '../../apply/stored/inventory.ts';
 import { entriesOf, shardSpecs } from '../../apply/stored/inventoryShards.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -186,7 +187,7 @@ export class InventoryStore {
     return new Inventory(
       entriesOf(
         this.#shards.map((shard) => shard?.spec),
-        this.#release.status?.lastSuccessful?.renderRef,
+        appliedVersion(this.#release.status)?.renderRef,
       ),
     );
   }

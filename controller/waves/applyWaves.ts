@@ -1,5 +1,6 @@
 import { storeKey } from '../../api/object.ts';
 import type { WaveProgress } from '../../api/release.ts';
+import { isAppliedVersion } from '../../api/version.ts';
 import type { ApplyError } from '../../apply/object/applyError.ts';
 import { objectsOfPlan, type PlannedObject, type PlannedWave } from '../../engine/plan/plan.ts';
 import type { HealthOf } from '../../engine/status/renderHealth.ts';
@@ -176,7 +177,7 @@ function gateInput(
   const { renderRef } = rendered;
   const observer = services.observer.of(release);
   const isRollback = purpose === 'Rollback';
-  const isSuccessful = release.status?.lastSuccessful?.renderRef === renderRef;
+  const isSuccessful = isAppliedVersion(release.status, renderRef);
   return {
     healthOf,
     isWatched: (planned) => observer.isWatched(planned),

@@ -16,7 +16,7 @@ export const FROM_7: Step = { release: withVerdicts, inventory: withEndsOfWaits,
 function withVerdicts({ spec, status }: StoredStatus): ReleaseStatus {
   const { history, hookSync, hooks = [] } = status;
   const hasFailedTest = hooks.some(({ phase, state }) => phase === 'postSync' && state === 'Failed');
-  const { postSync, stranded } = policyOf({ spec });
+  const { postSync, ifStranded: stranded } = policyOf({ spec });
   // A failed hook that had counted would have ended the rollout.
   const isOpen = status.rollout?.state === 'Progressing' || status.rollout?.state === 'Failed';
   const isAdvisory = hasFailedTest && isOpen && postSync === undefined;

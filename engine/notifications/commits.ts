@@ -8,6 +8,7 @@ import {
 } from '../../api/notifications.ts';
 import type { Release } from '../../api/release.ts';
 import { withoutControls } from '../../api/text.ts';
+import { isAppliedVersion, isWantedVersion, wantedVersion } from '../../api/version.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { isFailing, listedStateOf, summaryOf } from '../summary/listedState.ts';
 import { isCausedBy, isQueued } from '../summary/reasons.ts';
@@ -62,7 +63,7 @@ export function commitsOfRelease(release: Release, before: readonly StoredCommit
 
 /** A commit that has succeeded goes on running while a later one waits or is rejected. */
 function withRunning({ status = {} }: Release, commits: readonly StoredCommit[]): readonly StoredCommit[] {
-  const index = commits.findIndex(({ of }) => of === (status.running ?? status.lastAttempted)?.renderRef);
+  const index = commits.findIndex(({ of }) => of === (status.running ?? wantedVersion(status))?.renderRef);
   const running = commits[index];
   // Its objects may still show what the later one has done.
   const isGoingBack = status.attempt?.kind === 'Rollback' || runsLastHealthy(status);
@@ -77,7 +78,8 @@ function withRunning({ status = {} }: Release, commits: readonly StoredCommit[])
 
 function withLatest(release: Release, before: readonly StoredCommit[]): readonly StoredCommit[] {
   const { status = {} } = release;
-  const { lastAttempted: { renderRef = '', revision, failure } = {}, lastSuccessful, source } = status;
+  const { source } = status;
+  const { renderRef = '', revision, failure } = wantedVersion(status) ?? {};
   const ready = conditionOf(status.conditions, 'Ready');
   const [rendered, fetched] = [revision, source?.revision].map((text) => commitIn(text, release));
   if (ready === undefined) return before;
@@ -88,7 +90,7 @@ function withLatest(release: Release, before: readonly StoredCommit[]): readonly
   const commit = hasNoRender ? fetched : rendered;
   if (commit === undefined) return replaced(before, 'The source was changed');
   const listed = listedStateOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
-  const isReady = ready.status === 'True' && lastSuccessful?.renderRef === renderRef;
+  const isReady = ready.status === 'True' && isAppliedVersion(status, renderRef);
   const isWaiting = ready.reason === 'WaitingForSync';
   const state = isReady
     ? 'Succeeded'
@@ -110,14 +112,13 @@ function whileSourceFails(release: Release, before: readonly StoredCommit[]): re
   const applied = conditionOf(status.conditions, 'Applied');
   const isApplied = applied?.status === 'True' && applied.reason !== 'RolledBack';
   const said = isApplied ? conditionOf(status.conditions, 'Healthy') : applied;
-  if (said === undefined || current === undefined || current.of !== status.lastAttempted?.renderRef)
-    return before;
+  if (said === undefined || current === undefined || !isWantedVersion(status, current.of)) return before;
   if (current.state === 'Failed' || isQueued(said.reason)) return before;
   const reason = (isApplied && said.status === 'True' ? 'Applied' : said.reason) as ReadyReason;
   const listed = listedStateOf(release, { reason, message: summaryOf(release, reason) });
   const description = listed.summary;
   if (isFailing(listed, status)) return withCurrent(before, { ...current, state: 'Failed', description });
-  const isReady = reason === 'Applied' && status.lastSuccessful?.renderRef === current.of;
+  const isReady = reason === 'Applied' && isAppliedVersion(status, current.of);
   return isReady ? withCurrent(before, { ...current, state: 'Succeeded', description }) : before;
 }
 

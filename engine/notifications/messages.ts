@@ -4,6 +4,7 @@ import { type CommitStatus, MAX_DESCRIPTION, type Message } from '../../api/noti
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, withoutControls } from '../../api/text.ts';
+import { appliedVersion, wantedVersion } from '../../api/version.ts';
 import { conditionOf } from '../status/conditions.ts';
 import type { ReleaseNotification } from './ofRelease.ts';
 import { isCausedBy, isQueued } from '../summary/reasons.ts';
@@ -47,11 +48,11 @@ function versionIn(
   { spec, status = {} }: Release,
   reason: string | undefined,
 ): { renderRef?: string; revision?: string } | undefined {
-  if (isQueued(reason)) return status.lastSuccessful;
+  if (isQueued(reason)) return appliedVersion(status);
   const hasNoRender = isCausedBy(reason, 'Source', 'Render') && spec.pin === undefined;
-  return hasNoRender && status.source?.revision !== status.lastAttempted?.revision
+  return hasNoRender && status.source?.revision !== wantedVersion(status)?.revision
     ? status.source
-    : status.lastAttempted;
+    : wantedVersion(status);
 }
 
 /** What has happened to a rollout. */

@@ -1,6 +1,7 @@
 import type { ReadyReason } from '../../api/conditions.ts';
 import { MAX_ANNOUNCED } from '../../api/limits.ts';
 import type { AllowedDrift, Notified, Release, ReleaseEvent, ReleaseStatus } from '../../api/release.ts';
+import { appliedVersion, hasRolloutFailed, strandedVersion, wantedVersion } from '../../api/version.ts';
 import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { hasStrandedFailure } from '../status/stranded.ts';
@@ -16,7 +17,6 @@ import {
 import { commitsOfRelease, wantsCommits } from './commits.ts';
 import { isQueued } from '../summary/reasons.ts';
 import { shellWord } from '../../api/text.ts';
-import { hasRolloutFailed } from '../objects/verdicts.ts';
 
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 
@@ -51,7 +51,9 @@ export function withNotifications(
   const known = before ?? { failures: [], failing: false };
   const failure = [
     ...(isFailing(listed, status) ? [failureId(status, listed)] : []),
-    ...(hasStrandedFailure(release) ? [`after ${status.stranded?.renderRef.slice(7, 19) ?? ''}`] : []),
+    ...(hasStrandedFailure(release)
+      ? [`after ${strandedVersion(status)?.renderRef.slice(7, 19) ?? ''}`]
+      : []),
   ];
   const { notified, events, ...due } =
     ready.status === 'True'
@@ -70,8 +72,8 @@ interface Decision {
   dueAt?: number;
 }
 
-function afterSuccess(known: Notified, { lastSuccessful }: ReleaseStatus): Decision {
-  const { renderRef } = lastSuccessful ?? {};
+function afterSuccess(known: Notified, status: ReleaseStatus): Decision {
+  const { renderRef } = appliedVersion(status) ?? {};
   const isNew = renderRef !== undefined && renderRef !== known.succeeded;
   const events = [...(known.failing ? ['Recovered' as const] : []), ...(isNew ? ['Succeeded' as const] : [])];
   if (!isNew) return { notified: { ...known, failing: false }, events };
@@ -91,12 +93,10 @@ function afterFailure(known: Notified, failure: string, now: Date): Decision {
 }
 
 /** A source that gives no render leaves the last one in the status. */
-function failureId(
-  { lastAttempted, lastSuccessful, source, rollout }: ReleaseStatus,
-  { reason, state }: ListedState,
-): string {
-  if (isQueued(reason)) return lastSuccessful?.renderRef ?? '';
-  const { renderRef = '', failure } = lastAttempted ?? {};
+function failureId(status: ReleaseStatus, { reason, state }: ListedState): string {
+  if (isQueued(reason)) return appliedVersion(status)?.renderRef ?? '';
+  const { source, rollout } = status;
+  const { renderRef = '', failure } = wantedVersion(status) ?? {};
   // The last message has said that the version before runs again.
   if (rollout?.state === 'RolledBack' && state === 'Degraded') return `${renderRef} and the one before`;
   // The last message may have been about the outage alone.
@@ -110,7 +110,7 @@ function failureId(
 function told(release: Release, listed: ListedState, message: string): Omit<ReleaseNotification, 'event'> {
   const { state, summary, reason = 'Applied' } = listed;
   const { rollout } = release.status ?? {};
-  const hasFailed = release.spec.pin === undefined && hasRolloutFailed(release.status);
+  const hasFailed = release.spec.pin === undefined && hasRolloutFailed(release.status?.rollout);
   const lines = [detailsIn(message), hasFailed ? (rollout?.message ?? '') : ''].flatMap((text) =>
     text.replaceAll('\t', ' ').split(/\r?\n/),
   );

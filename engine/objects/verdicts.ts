@@ -1,5 +1,6 @@
 // What has become of the version of a Release. Commands, pages and notifications take these answers from here.
 import type { Release, ReleaseStatus } from '../../api/release.ts';
+import { hasFallbackFrom, isAppliedVersion } from '../../api/version.ts';
 import { policyOf } from './policy.ts';
 
 /** Whether its rollback has begun. With a pin, a person has chosen what runs. */
@@ -19,17 +20,18 @@ export function runsLastHealthy({ conditions }: ReleaseStatus = {}): boolean {
   return conditions?.find(({ type }) => type === 'Applied')?.reason === 'RolledBack';
 }
 
-/** Whether its rollout has failed, with or without a rollback. */
-export function hasRolloutFailed({ rollout }: ReleaseStatus = {}): boolean {
-  return rollout?.state === 'Failed' || rollout?.state === 'RolledBack';
+/** Whether the Release is ready without any look at its objects, which only an earlier Convoy allows. */
+export function wasNeverAssessed({ conditions = [] }: ReleaseStatus = {}): boolean {
+  return conditions.some(({ type, reason }) => type === 'Healthy' && reason === 'NotAssessed');
 }
 
 /** Whether a rollback comes unless it is healthy by its deadline. */
 export function isRollbackAhead(release: Release): boolean {
-  const { rollout, lastHealthy, lastSuccessful, attempt } = release.status ?? {};
-  if (rollout === undefined || release.spec.pin !== undefined) return false;
+  const { spec, status = {} } = release;
+  const { rollout, attempt } = status;
+  if (rollout === undefined || spec.pin !== undefined) return false;
   if (rollout.state === 'Failed') return rollout.isRollbackAhead === true;
-  const hasApplied = attempt?.waves !== undefined || lastSuccessful?.renderRef === rollout.renderRef;
-  const canGoBack = lastHealthy !== undefined && lastHealthy.renderRef !== rollout.renderRef;
-  return rollout.state === 'Progressing' && hasApplied && canGoBack && policyOf(release).rollsBack;
+  const hasApplied = attempt?.waves !== undefined || isAppliedVersion(status, rollout.renderRef);
+  const canGoBack = hasFallbackFrom(status, rollout.renderRef) && policyOf(release).rollsBack;
+  return rollout.state === 'Progressing' && hasApplied && canGoBack;
 }

@@ -3,6 +3,7 @@
 import { HOOK } from '../../api/annotations.ts';
 import { describe, keyOf, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { hasAppliedVersion } from '../../api/version.ts';
 import { type RenderProblem, unlessInvalid } from '../objects/errors.ts';
 import { helmPhasesOf, listIn } from '../objects/helmAnnotations.ts';
 import { contentTypeOf, type KnownType } from '../source/contentType.ts';
@@ -23,7 +24,7 @@ export function misreadLines(message: string): string[] {
 /** Why a Release that ran before `auto` was the default does not follow what its files are; undefined if it does. */
 export function appliedRaw({ spec, status = {} }: Release, found: KnownType): string | undefined {
   const isUndecided = (spec.content?.type ?? status.contentType) === undefined;
-  if (!isUndecided || status.lastSuccessful === undefined || found === contentTypeOf(spec)) return undefined;
+  if (!isUndecided || !hasAppliedVersion(status) || found === contentTypeOf(spec)) return undefined;
   const what = found === 'helm' ? 'a chart' : 'a kustomization';
   return `the source is ${what}, but its files were applied as plain YAML: set spec.content.type: ${found} to build it, or ${AS_PLAIN}`;
 }

@@ -1,186 +1,191 @@
+// A version that has passed is *baking* until its deadline: it still fails if its pods keep crashing. `status.probation` records that
+// (docs/reference/rollout.md, "Pods that crash later"). This file says when the controller checks the pods, and what follows.
+//
+// Example: the pods of v2 are ready after 20 seconds, so v2 passes and becomes the fallback. Then they run out of memory every minute. At
+// the deadline, the crash check finds them. v1 becomes the fallback again, and v2 is rolled back like any other unhealthy version.
+//
+// Times are in milliseconds since the epoch.
 import type { Release, ReleaseSpec, ReleaseStatus, RenderRecord } from '../../api/release.ts';
+import { fallbackVersion, isWantedVersion, lastPassed } from '../../api/version.ts';
+import { defined, omit } from '../objects/value.ts';
 import { crashLoopOf } from '../pods/crashes.ts';
 import type { Pod } from '../pods/podStatus.ts';
 import { revisionOf } from '../pods/workload.ts';
 import { policyOf } from '../objects/policy.ts';
-import { lastPassed } from '../health/passed.ts';
 
-// A healthy version can still fail until its deadline, if its pods keep crashing (docs/reference/rollout.md, "Pods that crash later").
-// Times are in milliseconds since the epoch.
-
-type Probation = NonNullable<ReleaseStatus['probation']>;
+type Bake = NonNullable<ReleaseStatus['probation']>;
 
 /** The kubelet starts a crashed container again after 5 minutes at the latest. */
 const BETWEEN_CRASHES_MS = 6 * 60_000;
 
-/** A version whose pods have to be looked at now. */
+/** A check of the pods of one version. */
 export interface CrashCheck {
   renderRef: string;
-  /** What `lastHealthy` is if it fails. */
+  /** The version that becomes the fallback again if the check fails. */
   previous: RenderRecord | undefined;
+  /** When the rollout of the version started. */
   since: number;
-  /** When it was due. */
   dueAt: number;
-  /** If a later version is being rolled out: pods that were created after this time may be of that one. */
+  /** Set if a later version is being rolled out. Pods that were created after this time may be those of the later version. */
   createdBy?: number;
-  /** The probation ends if it passes. */
+  /** If the check passes, the bake ends. */
   isLast: boolean;
 }
 
-/** The deadline, if the Release rolls back at it. */
-function deadlineOf(spec: ReleaseSpec): number | undefined {
-  const { rollsBack, deadlineMs } = policyOf({ spec });
-  return rollsBack ? deadlineMs : undefined;
+/** The version that the reconcile is about to apply. */
+interface Wanted {
+  renderRef: string;
+  /** Whether it is applied, and none of its objects is known to be unhealthy. */
+  mayBeHealthy: () => boolean;
 }
 
-/**
- * The version to look at before a reconcile decides anything: the one on probation when that ends or when another one replaces it, or
- * one that would become healthy after its deadline.
- * @param wanted `mayBeHealthy`: it is applied, and none of its objects is known to be unhealthy
- */
-export function dueCrashCheck(
+/** The check that has to run before a reconcile decides anything; undefined if none is due. */
+export function dueCrashCheck(release: Release, wanted: Wanted, now: number): CrashCheck | undefined {
+  const deadlineMs = rollbackDeadlineOf(release.spec);
+  if (deadlineMs === undefined) return undefined;
+  return checkOfBakingVersion(release, wanted, now) ?? checkOfLateVersion(release, wanted, deadlineMs, now);
+}
+
+/** A baking version is checked at its deadline, and once more before that if another version is about to replace it. */
+function checkOfBakingVersion(
   { spec, status = {} }: Release,
-  wanted: { renderRef: string; mayBeHealthy: () => boolean },
+  wanted: Wanted,
   now: number,
 ): CrashCheck | undefined {
-  const deadlineMs = deadlineOf(spec);
-  if (deadlineMs === undefined) return undefined;
-  const { renderRef } = wanted;
-  const { rollout, lastHealthy } = status;
-  const probation = status.probation && asItIsNow(status.probation, spec, status);
-  if (probation !== undefined && probation.hasFailed !== true) {
-    const until = Date.parse(probation.until);
-    const isReplaced = probation.renderRef !== renderRef && probation.replacedAt === undefined;
-    if (now >= until || isReplaced) return crashCheckOf(probation, status, now);
-  }
-  if (rollout?.renderRef !== renderRef || spec.pin !== undefined || lastHealthy?.renderRef === renderRef)
-    return undefined;
-  const since = Date.parse(rollout.startedAt);
-  const isOpen = rollout.state === 'Progressing' || rollout.state === 'Failed';
-  return isOpen && now >= since + deadlineMs && wanted.mayBeHealthy()
-    ? { renderRef, previous: lastHealthy, since, dueAt: now, isLast: false }
-    : undefined;
-}
+  const bake = status.probation && currentBake(status.probation, spec, status);
+  if (bake === undefined || bake.hasFailed === true) return undefined;
+  const { renderRef, previous, replacedAt } = bake;
+  const until = Date.parse(bake.until);
+  const isAboutToBeReplaced = renderRef !== wanted.renderRef && replacedAt === undefined;
+  if (now < until && !isAboutToBeReplaced) return undefined;
 
-function crashCheckOf(
-  probation: Probation,
-  { lastHealthy, rollout }: ReleaseStatus,
-  now: number,
-): CrashCheck {
-  const { renderRef, previous, replacedAt } = probation;
-  const until = Date.parse(probation.until);
   const check = {
     renderRef,
     previous,
-    since: Date.parse(probation.since),
+    since: Date.parse(bake.since),
     dueAt: Math.min(until, now),
     isLast: now >= until,
   };
-  const isAlone = rollout?.state === 'RolledBack' || rollout?.renderRef === renderRef;
-  if (replacedAt === undefined || isAlone) return check;
-  // The times of pods have whole seconds.
-  return {
-    ...check,
-    createdBy: Math.min(Date.parse(lastHealthy?.at ?? replacedAt), Date.parse(replacedAt) - 1000),
-  };
+  const { rollout, lastHealthy } = status;
+  const runsAlone = rollout?.state === 'RolledBack' || rollout?.renderRef === renderRef;
+  if (replacedAt === undefined || runsAlone) return check;
+  // The creation time of a pod has whole seconds.
+  const beforeNextVersion = Date.parse(replacedAt) - 1000;
+  return { ...check, createdBy: Math.min(Date.parse(lastHealthy?.at ?? replacedAt), beforeNextVersion) };
+}
+
+/** A version that looks healthy only after its deadline has no time left to bake. It may be between two crashes, so it is checked first. */
+function checkOfLateVersion(
+  { spec, status: { rollout, lastHealthy } = {} }: Release,
+  { renderRef, mayBeHealthy }: Wanted,
+  deadlineMs: number,
+  now: number,
+): CrashCheck | undefined {
+  if (spec.pin !== undefined || rollout?.renderRef !== renderRef || lastHealthy?.renderRef === renderRef)
+    return undefined;
+  const since = Date.parse(rollout.startedAt);
+  const canStillPass = rollout.state === 'Progressing' || rollout.state === 'Failed';
+  if (!canStillPass || now < since + deadlineMs || !mayBeHealthy()) return undefined;
+  return { renderRef, previous: lastHealthy, since, dueAt: now, isLast: false };
 }
 
 /**
- * The pods of one workload that fail a trial: those that the version has brought, and that keep crashing. After a time without a
- * controller, they must have crashed often enough to have begun before the trial was due.
- * @param isChanged whether the version has changed the template of the pods; if not, a restart may have brought them
+ * The pods of one workload that fail a check: the version has brought them, and they keep crashing.
+ * @param isChanged whether the version has changed the template of the pods. If not, only pods from after its start count
  */
 export function crashingPods(
   pods: readonly Pod[],
   { since, dueAt, createdBy = Infinity }: CrashCheck,
   { isChanged, now }: { isChanged: boolean; now: number },
 ): Pod[] {
-  const least = 2 + Math.floor((now - dueAt) / BETWEEN_CRASHES_MS);
-  return [...Map.groupBy(pods, revisionOf).values()]
-    .filter((revision) => {
-      const first = Math.min(...revision.map(({ metadata }) => Date.parse(metadata.creationTimestamp ?? '')));
-      return first <= createdBy && (isChanged || first >= since);
-    })
-    .flat()
-    .filter((pod) => (crashLoopOf(pod, now)?.crashes ?? 0) >= least);
-}
-
-/** The status after the version on probation has passed its last trial. */
-export function afterPass(status: ReleaseStatus): ReleaseStatus {
-  const { probation: _, ...rest } = status;
-  return rest;
-}
-
-/** The status after a failed trial. The rollout is open again, and fails as any other that is not healthy at its deadline. */
-export function afterFailure(status: ReleaseStatus, { renderRef, previous }: CrashCheck): ReleaseStatus {
-  const { lastHealthy, probation, rollout, ...rest } = status;
-  if (probation === undefined || lastHealthy?.renderRef !== renderRef) return status;
-  const isUndone = rollout?.renderRef === renderRef && rollout.state === 'Succeeded';
-  return {
-    ...rest,
-    ...(previous && { lastHealthy: previous }),
-    ...(rollout && {
-      rollout: isUndone ? { ...rollout, state: 'Progressing', message: 'its pods keep crashing' } : rollout,
-    }),
-    probation: { renderRef, since: probation.since, until: probation.until, hasFailed: true },
+  const isOfVersion = (podsOfTemplate: readonly Pod[]): boolean => {
+    const firstCreated = Math.min(
+      ...podsOfTemplate.map(({ metadata }) => Date.parse(metadata.creationTimestamp ?? '')),
+    );
+    return firstCreated <= createdBy && (isChanged || firstCreated >= since);
   };
+  // If the controller was down, the check is late. The pods then need more crashes, which shows that they began to crash in time.
+  const leastCrashes = 2 + Math.floor((now - dueAt) / BETWEEN_CRASHES_MS);
+  return [...Map.groupBy(pods, revisionOf).values()]
+    .filter(isOfVersion)
+    .flat()
+    .filter((pod) => (crashLoopOf(pod, now)?.crashes ?? 0) >= leastCrashes);
 }
 
-/** A version that has failed its probation has no trial while another one is wanted, so it cannot become `lastHealthy` again. */
-export function isDiscredited(
-  { probation }: ReleaseStatus,
-  renderRef: string,
-  wanted: string | undefined,
-): boolean {
-  return probation?.hasFailed === true && probation.renderRef === renderRef && renderRef !== wanted;
+/** The status after the baking version has passed its last check. */
+export function afterPass(status: ReleaseStatus): ReleaseStatus {
+  return omit(status, 'probation');
+}
+
+/** The status after a failed check. The rollout is Progressing again, and then fails like any other that is unhealthy at its deadline. */
+export function afterFailure(status: ReleaseStatus, { renderRef, previous }: CrashCheck): ReleaseStatus {
+  const { lastHealthy, probation, rollout } = status;
+  if (probation === undefined || lastHealthy?.renderRef !== renderRef) return status;
+  const hadSucceeded = rollout?.renderRef === renderRef && rollout.state === 'Succeeded';
+  return defined({
+    ...status,
+    lastHealthy: previous,
+    rollout: hadSucceeded
+      ? { ...rollout, state: 'Progressing' as const, message: 'its pods keep crashing' }
+      : rollout,
+    probation: { renderRef, since: probation.since, until: probation.until, hasFailed: true },
+  });
 }
 
 /**
- * `status.probation`. It begins when a render with pods becomes `lastHealthy`.
+ * `status.probation` after a reconcile. A bake begins when a version with pods becomes the fallback.
  * @param after the rest of the next status
  */
-export function probationOf(
+export function bakeOf(
   release: Release,
   after: ReleaseStatus,
   { hasPods, now }: { hasPods: boolean; now: Date },
-): Probation | undefined {
+): Bake | undefined {
   const { spec, status: before = {} } = release;
-  const { lastHealthy, lastAttempted } = after;
-  const previous = lastPassed(release);
-  const isNew = lastHealthy !== undefined && lastHealthy.renderRef !== previous?.renderRef;
-  const deadlineMs = deadlineOf(spec);
-  if (deadlineMs === undefined || (isNew && (!hasPods || spec.pin !== undefined))) return undefined;
-  const begun = isNew
-    ? {
-        renderRef: lastHealthy.renderRef,
-        ...periodOf(now.toISOString(), deadlineMs),
-        ...(previous && { previous }),
-      }
-    : before.probation;
-  const current = begun && asItIsNow(begun, spec, after);
-  if (current === undefined || current.hasFailed === true) return current;
-  const { replacedAt = now.toISOString(), ...rest } = current;
-  return lastAttempted?.renderRef === current.renderRef ? rest : { ...rest, replacedAt };
+  const deadlineMs = rollbackDeadlineOf(spec);
+  if (deadlineMs === undefined) return undefined;
+
+  const [previous, fallback] = [lastPassed(release), fallbackVersion(after)];
+  let begun = before.probation;
+  if (fallback !== undefined && fallback.renderRef !== previous?.renderRef) {
+    if (!hasPods || spec.pin !== undefined) return undefined;
+    begun = {
+      renderRef: fallback.renderRef,
+      ...periodOf(now.toISOString(), deadlineMs),
+      ...(previous && { previous }),
+    };
+  }
+
+  const bake = begun && currentBake(begun, spec, after);
+  if (bake === undefined || bake.hasFailed === true) return bake;
+  if (isWantedVersion(after, bake.renderRef)) return omit(bake, 'replacedAt');
+  return { ...bake, replacedAt: bake.replacedAt ?? now.toISOString() };
 }
 
-/** It follows the deadline of its rollout. There is none while the Release is pinned to it. */
-function asItIsNow(
-  probation: Probation,
+/** A stored bake with the present deadline of its rollout. It is over if its version is pinned, or is no longer the fallback. */
+function currentBake(
+  bake: Bake,
   spec: ReleaseSpec,
   { rollout, pin, lastHealthy }: ReleaseStatus,
-): Probation | undefined {
-  if (probation.hasFailed === true) return probation;
-  const { renderRef } = probation;
+): Bake | undefined {
+  if (bake.hasFailed === true) return bake;
+  const { renderRef } = bake;
   if (lastHealthy?.renderRef !== renderRef || pin?.renderRef === renderRef) return undefined;
-  if (rollout?.renderRef !== renderRef) return probation;
-  return { ...probation, ...periodOf(rollout.startedAt, deadlineOf(spec) ?? 0) };
+  if (rollout?.renderRef !== renderRef) return bake;
+  return { ...bake, ...periodOf(rollout.startedAt, rollbackDeadlineOf(spec) ?? 0) };
 }
 
-function periodOf(since: string, deadlineMs: number): Pick<Probation, 'since' | 'until'> {
+/** Undefined if the Release does not roll back, and then no version bakes. */
+function rollbackDeadlineOf(spec: ReleaseSpec): number | undefined {
+  const { rollsBack, deadlineMs } = policyOf({ spec });
+  return rollsBack ? deadlineMs : undefined;
+}
+
+function periodOf(since: string, deadlineMs: number): Pick<Bake, 'since' | 'until'> {
   return { since, until: new Date(Date.parse(since) + deadlineMs).toISOString() };
 }
 
-/** When the probation of a Release ends; undefined if there is none. */
+/** When the bake ends; undefined if no version is baking. */
 export function bakeEnd({ probation }: ReleaseStatus): number | undefined {
   return probation === undefined || probation.hasFailed === true ? undefined : Date.parse(probation.until);
 }

@@ -1,3 +1,8 @@
+// Decides the state of a rollout, and from that which render the controller applies. The state is Progressing, Succeeded, Failed or
+// RolledBack (docs/reference/applying.md, "The state of a rollout").
+//
+// Example: v2 has a deadline of 5 minutes, and the policy OnReleaseFailure. While its pods crash, the decision is Progressing, with "apply
+// the render". After 5 minutes it is RolledBack, with "apply the last healthy render". It stays so until the source gives another render.
 import { formatDuration } from '../../api/duration.ts';
 import { onWaveFailure } from '../waves/gate.ts';
 import { allHealthy, anyUnhealthy, type Rollout, type DecisionInput } from './rollout.ts';
@@ -21,19 +26,16 @@ export interface RolloutDecision {
   requeueAt?: number;
 }
 
-/**
- * Decides about the rollout of a Release, both before and after its render is applied (docs/reference/applying.md, "The state of a rollout").
- * The function is idempotent: with its own result as input, the decision stays the same.
- */
+/** The controller calls this before and after it applies a render. With its own result as input, the decision stays the same. */
 export function decideRollout(input: DecisionInput): RolloutDecision {
-  const settled = settle(open(input), input);
-  return { ...settled, apply: wanted(settled.rollout, input) };
+  const judged = judge(rolloutToJudge(input), input);
+  return { ...judged, apply: renderToApply(judged.rollout, input) };
 }
 
 /** Whether the decision depends on `target`, so that the caller has to look it up in the render store. */
 export function asksForTarget(input: DecisionInput): boolean {
   const { isPinned, rollback, waveFailure } = input;
-  const rollout = open(input);
+  const rollout = rolloutToJudge(input);
   if (rollout === undefined || isPinned || !rollsBack(rollback) || rollout.state === 'RolledBack')
     return false;
   if (waveFailure === undefined) return judgeRollout(rollout, input).outcome === 'failed';
@@ -47,7 +49,8 @@ export function beginApply(rollout: Rollout, input: Pick<DecisionInput, 'deadlin
   return rollout.state === 'Progressing' ? progressing(rollout.renderRef, input) : rollout;
 }
 
-function open(input: DecisionInput): Rollout | undefined {
+/** The stored rollout, or a new one if the render has changed, a user has forced a sync, or a pin was removed. */
+function rolloutToJudge(input: DecisionInput): Rollout | undefined {
   const { rollback, before, isPinned, wasPinned, isForced, renderRef } = input;
   if (rollback === undefined) return undefined;
   if (isPinned) return before;
@@ -55,7 +58,10 @@ function open(input: DecisionInput): Rollout | undefined {
   return isNew ? progressing(renderRef, input) : withoutPauses(before, input);
 }
 
-/** Moves the start by the time of a pause. A pause does not excuse other objects that are unhealthy meanwhile. */
+/**
+ * Stops the clock of the deadline while a workload is paused, by moving the start of the rollout when the pause ends. If another object
+ * is unhealthy meanwhile, the clock keeps running.
+ */
 function withoutPauses(rollout: Rollout, { health, now }: DecisionInput): Rollout {
   if (health?.renderRef !== rollout.renderRef) return rollout;
   const { pausedAt, ...running } = rollout;
@@ -67,24 +73,25 @@ function withoutPauses(rollout: Rollout, { health, now }: DecisionInput): Rollou
   return pausedAt === undefined ? rollout : { ...running, startedAt: rollout.startedAt + now - pausedAt };
 }
 
-type Settled = Pick<RolloutDecision, 'rollout' | 'requeueAt'>;
+type Judged = Pick<RolloutDecision, 'rollout' | 'requeueAt'>;
 
-function settle(rollout: Rollout | undefined, input: DecisionInput): Settled {
-  const { isPinned, waveFailure, rollback, renderRef } = input;
-  if (isPinned) {
-    if (waveFailure === undefined || rollback === undefined) return { rollout };
-    const pinned = {
-      ...progressing(renderRef, input),
-      ...(rollout?.renderRef === renderRef ? rollout : {}),
-    };
-    return { rollout: failByWave(pinned, waveFailure, input) };
-  }
+function judge(rollout: Rollout | undefined, input: DecisionInput): Judged {
+  if (input.isPinned) return { rollout: judgePinned(rollout, input) };
   if (rollout === undefined) return { rollout };
-  const isFailed = waveFailure !== undefined && rollout.state !== 'RolledBack';
-  return settleByTime(isFailed ? failByWave(rollout, waveFailure, input) : rollout, input);
+  const { waveFailure } = input;
+  const hasWaveFailed = waveFailure !== undefined && rollout.state !== 'RolledBack';
+  return judgeByHealthAndTime(hasWaveFailed ? failByWave(rollout, waveFailure, input) : rollout, input);
 }
 
-function settleByTime(rollout: Rollout, input: DecisionInput): Settled {
+/** A pin has no deadline, and leaves the stored rollout as it is. Only a failed wave of the pinned render is recorded. */
+function judgePinned(stored: Rollout | undefined, input: DecisionInput): Rollout | undefined {
+  const { waveFailure, rollback, renderRef } = input;
+  if (waveFailure === undefined || rollback === undefined) return stored;
+  const ofPin = stored?.renderRef === renderRef ? stored : progressing(renderRef, input);
+  return failByWave(ofPin, waveFailure, input);
+}
+
+function judgeByHealthAndTime(rollout: Rollout, input: DecisionInput): Judged {
   const { outcome, requeueAt } = judgeRollout(rollout, input);
   if (outcome === 'failed') return { rollout: failByDeadline(rollout, input) };
   if (outcome === 'succeeded') return { rollout: succeeded(rollout) };
@@ -96,7 +103,10 @@ function isOverdue(rollout: Rollout, input: DecisionInput): boolean {
   return judgeRollout({ ...rollout, state: 'Failed' }, input).outcome === 'failed';
 }
 
-function wanted(rollout: Rollout | undefined, { isPinned, mode, isAuthorised }: DecisionInput): Wanted {
+function renderToApply(
+  rollout: Rollout | undefined,
+  { isPinned, mode, isAuthorised }: DecisionInput,
+): Wanted {
   if (isPinned) return { what: 'render' };
   if (rollout?.state === 'RolledBack') return { what: 'lastHealthy' };
   return { what: mode === 'Manual' && !isAuthorised ? 'nothing' : 'render' };
@@ -134,7 +144,7 @@ function failByDeadline(rollout: Rollout, input: DecisionInput): Rollout {
           `release did not become healthy within ${formatDuration(deadlineMs)}`,
           applyFailure ?? health?.unhealthy ?? '',
         ];
-  return ended(rollout, canRollBack, why, input);
+  return asFailed(rollout, canRollBack, why, input);
 }
 
 /**
@@ -146,21 +156,22 @@ function failByWave(rollout: Rollout, waveFailure: string, input: DecisionInput)
   const circumstances = { pinned: isPinned, canRollBack: 'renderRef' in target };
   const { rollout: state } = onWaveFailure(rollback, circumstances);
   if (state === undefined || state === rollout.state) return rollout;
-  return ended(rollout, state === 'RolledBack', ['a wave failed', waveFailure], input);
+  return asFailed(rollout, state === 'RolledBack', ['a wave failed', waveFailure], input);
 }
 
 /** The lines of a message; the second may be empty. */
 type Why = [headline: string, details: string];
 
-function ended(
+function asFailed(
   rollout: Rollout,
   isRolledBack: boolean,
   [headline, details]: Why,
   input: DecisionInput,
 ): Rollout {
   const { rollback, isPinned, target, waveFailure } = input;
-  const isRollbackAhead =
-    !isRolledBack && !isPinned && rollsBack(rollback) && 'renderRef' in target && waveFailure !== undefined;
+  const canRollBack = !isPinned && rollsBack(rollback) && 'renderRef' in target;
+  // With OnReleaseFailure, a failed wave has until the deadline to recover.
+  const isRollbackAhead = canRollBack && !isRolledBack && waveFailure !== undefined;
   const next = isRollbackAhead
     ? 'it will be rolled back if it is not healthy by its deadline'
     : consequence(isRolledBack, input);
@@ -197,10 +208,13 @@ function judgeRollout({ state, renderRef, startedAt }: Rollout, input: DecisionI
   if (state === 'Succeeded' || state === 'RolledBack') return { outcome: 'waits' };
   if (typeof postSync === 'object') return { outcome: 'failed' };
   if (postSync === undefined && allHealthy(health, renderRef)) return { outcome: 'succeeded' };
-  const isOpen = state === 'Progressing' || rollsBack(rollback);
-  const deadline = deadlineMs === undefined || !isOpen ? Infinity : startedAt + deadlineMs;
-  if (now >= deadline && (applyFailure !== undefined || anyUnhealthy(health, renderRef)))
-    return { outcome: 'failed' };
+
+  // For a rollout that has failed already, the deadline only matters if a rollback follows.
+  const hasDeadline = deadlineMs !== undefined && (state === 'Progressing' || rollsBack(rollback));
+  const deadline = hasDeadline ? startedAt + deadlineMs : Infinity;
+  const isBroken = applyFailure !== undefined || anyUnhealthy(health, renderRef);
+  if (now >= deadline && isBroken) return { outcome: 'failed' };
+
   const requeueAt = Math.min(
     now < deadline ? deadline : Infinity,
     state === 'Progressing' ? now + LOOK_EVERY_MS : Infinity,

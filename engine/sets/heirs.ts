@@ -1,4 +1,5 @@
 import type { Release } from '../../api/release.ts';
+import { hasAppliedVersion } from '../../api/version.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { dependenciesOf } from '../waves/dependencies.ts';
 import { isHeld, type Ledger, namesIn } from './record.ts';
@@ -79,7 +80,7 @@ function waitsIn({ changes = [], plans = [], orphans, newcomers }: Partial<Ledge
 
 /** A Release that takes the place of another one has to know its objects before that one deletes them. */
 function hasTried({ status = {} }: Release): boolean {
-  const hasBegun = status.lastSuccessful !== undefined || (status.inventory?.entries ?? 0) > 0;
+  const hasBegun = hasAppliedVersion(status) || (status.inventory?.entries ?? 0) > 0;
   return hasBegun || conditionOf(status.conditions, 'Ready')?.reason === 'OwnershipConflict';
 }
 

@@ -2,6 +2,7 @@ import { clusterName } from '../../api/clusterRef.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
+import { appliedVersion, wantedVersion } from '../../api/version.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { applicationOf, digestOf } from '../revisions/revision.ts';
 
@@ -30,16 +31,18 @@ export function siteOf(
 /** Whether a Release has what its set wants, and has said which objects it takes for that. */
 export function hasClaimed(live: Release | undefined, wanted: Release | undefined): boolean {
   if (live === undefined || digestOf(live) !== digestOf(wanted)) return false;
-  const { observedGeneration, lastAttempted, lastSuccessful, attempt, conditions } = live.status ?? {};
+  const { observedGeneration, attempt, conditions } = live.status ?? {};
+  const attempted = wantedVersion(live.status);
+  const applied = appliedVersion(live.status);
   const { git, oci } = live.spec.source;
   const isTesting =
     attempt?.dryRunPassed === false && conditionOf(conditions, 'Ready')?.reason === 'Progressing';
   return (
     observedGeneration === live.metadata.generation &&
-    (lastAttempted ?? lastSuccessful)?.renderRef !== undefined &&
+    (attempted ?? applied)?.renderRef !== undefined &&
     !isTesting &&
-    !['Source', 'Render', 'Order', 'Cluster'].includes(lastAttempted?.failure?.stage ?? '') &&
-    lastAttempted?.revision?.includes(git?.commit ?? oci?.digest ?? '') !== false
+    !['Source', 'Render', 'Order', 'Cluster'].includes(attempted?.failure?.stage ?? '') &&
+    attempted?.revision?.includes(git?.commit ?? oci?.digest ?? '') !== false
   );
 }
 

@@ -1,6 +1,13 @@
 // The revision of a source, such as `main@sha1:…`, `1.4.2@sha256:…`, or `1.4.2@sha256:…, values main@sha1:…` with a second source for values.
 import type { CommitNote, ReleaseStatus } from '../../api/release.ts';
 import { MAX_COMMIT_NOTES } from '../../api/limits.ts';
+import {
+  appliedVersion,
+  fallbackVersion,
+  strandedVersion,
+  unfinishedVersions,
+  wantedVersion,
+} from '../../api/version.ts';
 
 const BEFORE_VALUES = ', values ';
 const DIGEST = /^(?:(.*)@)?((?:sha1|sha256):)([\da-f]+)$/s;
@@ -70,16 +77,13 @@ export function keptCommitNotes(
   status: ReleaseStatus,
   fetched: readonly CommitNote[] = [],
 ): CommitNote[] | undefined {
-  const {
-    source,
-    lastAttempted,
-    lastSuccessful,
-    lastHealthy,
-    stranded,
-    history = [],
-    unfinished = [],
-  } = status;
-  const named = [source, lastAttempted, lastSuccessful, lastHealthy, stranded, ...unfinished, ...history];
+  const { source, history = [] } = status;
+  const wanted = wantedVersion(status);
+  const applied = appliedVersion(status);
+  const fallback = fallbackVersion(status);
+  const stranded = strandedVersion(status);
+  const unfinished = unfinishedVersions(status);
+  const named = [source, wanted, applied, fallback, stranded, ...unfinished, ...history];
   const known = { commitNotes: [...fetched, ...(status.commitNotes ?? [])] };
   const notes = new Set(named.flatMap((one) => commitNotesOf(known, one?.revision)));
   return notes.size === 0 ? undefined : [...notes].slice(0, MAX_COMMIT_NOTES);

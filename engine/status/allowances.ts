@@ -1,11 +1,13 @@
+// Says which emergency edits are allowed now (docs/reference/drift.md, "Emergency edits"). Times are in milliseconds since the epoch.
+//
+// Example: a user runs `release allow-drift` for the replicas of a Deployment, for 2 hours. Convoy then leaves that field alone. It warns 15
+// minutes before the end, and corrects the field afterwards.
 import { type Allowance, LONGEST_ALLOWANCE_MS } from '../../api/allowedDrift.ts';
 import { ALLOWED_DRIFT } from '../../api/annotations.ts';
 import { describe } from '../../api/object.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
 import { wasHealthyBeforeOutage } from '../health/outage.ts';
 import { conditionOf } from './conditions.ts';
-
-// When emergency edits are allowed (docs/reference/drift.md, "Emergency edits"). Times are in milliseconds since the epoch.
 
 const WARN_BEFORE_MS = 15 * 60_000;
 /** The longest edit must also be allowed if the clock of its writer is a little ahead. */
@@ -16,7 +18,7 @@ function warnsAt({ since, until }: Allowance): number {
   return end - Math.min(WARN_BEFORE_MS, (end - Date.parse(since)) / 4);
 }
 
-/** Such an entry does not count. Cutting it to 7 days instead would move its end with each reconcile. */
+/** An entry that ends after more than 7 days does not count. Cutting it to 7 days instead would move its end with each reconcile. */
 export function endsTooLate({ until }: Allowance, now: number): boolean {
   return Date.parse(until) > now + LONGEST_ALLOWANCE_MS + SKEW_MS;
 }
@@ -49,11 +51,15 @@ export function excuseText({ reason, by }: Allowance): string {
   return by === undefined ? reason : `${reason}, by ${by}`;
 }
 
-/** The last edit has ended, and this render was only ever healthy beside edits: what is known of its health says nothing about it. */
+/**
+ * Whether the last emergency edit has ended, and the render has only been healthy while edits were in place. Its known health then says
+ * nothing about the render itself, so its rollout starts again.
+ */
 export function wasHealthyByEdits({ status = {} }: Release, renderRef: string): boolean {
   const { allowedDrift, lastHealthy, lastSuccessful, rollout, conditions } = status;
   if (allowedDrift !== undefined || lastHealthy?.renderRef === renderRef) return false;
   if (rollout?.renderRef === renderRef) return rollout.state === 'Succeeded';
+  // Without a failure policy, there is no rollout.
   const wasHealthy =
     conditionOf(conditions, 'Healthy')?.reason === 'AllHealthy' || wasHealthyBeforeOutage(status);
   return lastSuccessful?.renderRef === renderRef && wasHealthy;

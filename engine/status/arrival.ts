@@ -1,4 +1,8 @@
-// What a status keeps when its target is another one (docs/reference/hooks.md, "Which hooks run").
+// Changes the status when a Release finds itself on a new target: its Namespace was deleted and created again, or it was restored from a
+// backup. `status.arrival` says what that target had, until a version is applied (docs/reference/hooks.md, "Which hooks run").
+//
+// Example: a user deletes the Namespace of a chart, and creates it again. The status then forgets what was installed, and has the arrival
+// `Empty`. So the next sync runs the install hooks again. If the Namespace had claims or workloads, the arrival is `Data`: an upgrade.
 import type { JobRecord, ReleaseStatus } from '../../api/release.ts';
 import { defined, omit } from '../objects/value.ts';
 import { withoutInstallation } from './installation.ts';
@@ -6,7 +10,7 @@ import { lastHooksIn } from './stranded.ts';
 
 type Arrival = NonNullable<ReleaseStatus['arrival']>;
 
-/** The status on a target that lacks its version. A hook that had failed before a backup stays failed. */
+/** The status on a target that lacks the applied version. A hook that had failed before a backup stays failed. */
 export function withNewTarget(status: ReleaseStatus, state: 'Empty' | 'Data'): ReleaseStatus {
   const failedHook = status.arrival?.state === 'Checkpoint' ? failedHookIn(status) : undefined;
   const jobs = state === 'Data' ? jobsOfAllVersions(status) : [];
@@ -17,21 +21,22 @@ export function withNewTarget(status: ReleaseStatus, state: 'Empty' | 'Data'): R
   };
 }
 
-/** Server-side apply would turn an empty map that replaces a filled one into a null, which the API server rejects. */
+/** `status.afterRestore` before any finding. It is not `{}`, which server-side apply would turn into a null that the API server rejects. */
 export const NOTHING_LACKS_YET: NonNullable<ReleaseStatus['afterRestore']> = { missing: [] };
 
-/** The status that asks whether the restore has brought back what the hooks of a chart had made. */
+/** Starts the check of whether a restore has brought back what the hooks of a chart had made. */
 export function asRestored(status: ReleaseStatus): ReleaseStatus {
   return status.chart === undefined ? status : { ...status, afterRestore: NOTHING_LACKS_YET };
 }
 
-/** A Job that no version has changed has run on the data of each of them, and may be one that fills it. */
+/** The Jobs that have completed unchanged in each version. The data on the target has seen them, so they must not run again, as a seed would. */
 function jobsOfAllVersions({ jobs = [], history = [] }: ReleaseStatus): JobRecord[] {
   const hasRunIn = (job: JobRecord, renderRef: string): boolean =>
     jobs.some((one) => one.renderRef === renderRef && one.body === job.body && one.result === 'Complete');
   return jobs.filter((job) => history.every(({ renderRef }) => hasRunIn(job, renderRef)));
 }
 
+/** The hook that has stopped the last sync, with the version that it belongs to. */
 function failedHookIn(status: ReleaseStatus): Arrival['failedHook'] {
   const { chart } = status;
   const { hooks = [], hookSync } = lastHooksIn(status);
@@ -46,7 +51,7 @@ function failedHookIn(status: ReleaseStatus): Arrival['failedHook'] {
   return { name: hook.name, version: input ?? hookSync.renderRef };
 }
 
-/** Whether a hook has run for a version that is not applied. The objects of a restored target cannot show if its data has seen that. */
+/** Whether a hook has succeeded for a version that is not applied. Restored objects do not show whether their data has that migration. */
 export function hasHookAhead({ hooks = [], hookSync, lastSuccessful }: ReleaseStatus): boolean {
   return (
     hookSync?.renderRef !== lastSuccessful?.renderRef && hooks.some(({ state }) => state === 'Succeeded')

@@ -1,12 +1,16 @@
+// Opens and continues `status.attempt`, which names the render that is being applied. The controller stores it before the first hook or
+// object, and removes it when the render is applied.
+//
+// Example: v2 passes its dry run and applies its first wave, and then the controller is killed. The next controller finds the attempt for
+// v2. It skips the dry run, and keeps the clocks of the first wave. If the source gives v3 by then, the attempt for v2 is dropped.
 import type { KubeObject } from '../../api/object.ts';
 import type { Attempt, Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
+import { fallbackVersion, hasRolloutFailed, isAppliedVersion } from '../../api/version.ts';
 import { objectsOfWave, type Plan } from '../plan/plan.ts';
-import { endRequests, type SyncStatus, withoutRequest } from './syncRequests.ts';
+import { isRollingBack } from './rolloutRecord.ts';
+import { endRequests, type SyncStatus } from './syncRequests.ts';
 import { supersededBy } from '../../api/syncResult.ts';
-
-// `status.attempt` names what is being applied. It is stored before the first hook or object, so that the next reconcile continues
-// if this one is interrupted. Without an attempt, the render is applied.
 
 /** What decides about the attempt of a reconcile. */
 export interface AttemptInput {
@@ -19,23 +23,26 @@ export interface AttemptInput {
   now: string;
 }
 
-/** Continues the stored attempt if it is for this render. A sync request starts one, or authorizes it. */
+/** The attempt that a reconcile starts with, and the sync requests. A new request joins the stored attempt, or opens one. */
 export function continueAttempt(
   release: Release,
   { renderRef, isApplied, request, now }: AttemptInput,
 ): { attempt: Attempt | undefined; sync: SyncStatus | undefined } {
   const { attempt: stored, sync } = release.status ?? {};
-  const isOver = stored !== undefined && (isUnpinned(release) || !isFor(release, renderRef));
-  const attempt = isOver ? undefined : stored;
-  if (request === undefined)
-    return { attempt, sync: isOver ? endRequests(sync, supersededBy(renderRef)) : sync };
+  const isOutdated = stored !== undefined && (isUnpinned(release) || !isAttemptFor(release, renderRef));
+  if (request === undefined) {
+    if (!isOutdated) return { attempt: stored, sync };
+    return { attempt: undefined, sync: endRequests(sync, supersededBy(renderRef)) };
+  }
+
   const { id, force } = request;
-  const continued = force || attempt === undefined ? undefined : withoutRequest(attempt);
-  const isNew = force || isUnpinned(release) || !isApplied;
-  return { attempt: { ...(continued ?? attemptAt(now, renderRef, isNew)), request: { id, force } }, sync };
+  const withRequest = (attempt: Attempt): Attempt => ({ ...attempt, request: { id, force } });
+  if (stored !== undefined && !isOutdated && !force) return { attempt: withRequest(stored), sync };
+  const startsOver = force || isUnpinned(release) || !isApplied;
+  return { attempt: withRequest(startsOver ? newAttempt(renderRef, now) : correction(renderRef, now)), sync };
 }
 
-/** The attempt to apply the render: a new one unless it is under way or the render is applied already. */
+/** The attempt with which a sync goes on; undefined if the render is applied already, so that the sync only corrects drift. */
 export function syncAttempt(
   release: Release,
   attempt: Attempt | undefined,
@@ -43,7 +50,17 @@ export function syncAttempt(
 ): Attempt | undefined {
   if (attempt?.kind === 'Sync') return attempt;
   if (attempt === undefined && isApplied && !isUnpinned(release)) return undefined;
-  return attemptAt(now, renderRef, true);
+  return newAttempt(renderRef, now);
+}
+
+/** It has a dry run first, and its clocks start with its first object. */
+function newAttempt(renderRef: string, now: string): Attempt {
+  return { renderRef, kind: 'Sync', startedAt: now, dryRunPassed: false };
+}
+
+/** It applies a render again that runs already, so it needs neither a dry run nor new clocks. */
+function correction(renderRef: string, now: string): Attempt {
+  return { renderRef, kind: 'Sync', startedAt: now, dryRunPassed: true, waves: [] };
 }
 
 /** Starts the clocks of an attempt with its first object; returns the same attempt if they run already. */
@@ -54,52 +71,37 @@ export function startClocks(
 ): Attempt | undefined {
   if (attempt === undefined || attempt.waves !== undefined) return attempt;
   const startedAt = at.toISOString();
-  const wave = first && {
-    number: first.number,
-    resources: objectsOfWave(first).length,
-    applied: 0,
-    startedAt,
-  };
-  return { ...attempt, startedAt, waves: wave === undefined ? [] : [wave] };
-}
-
-/** A rollback was decided for this render and is not complete. */
-export function isRollingBack({ spec, status }: Release, renderRef: string): boolean {
-  const { attempt, rollout } = status ?? {};
-  return attempt?.kind === 'Rollback' && spec.pin === undefined && rollout?.renderRef === renderRef;
+  if (first === undefined) return { ...attempt, startedAt, waves: [] };
+  const wave = { number: first.number, resources: objectsOfWave(first).length, applied: 0, startedAt };
+  return { ...attempt, startedAt, waves: [wave] };
 }
 
 /** Whether the status records that the render has passed its dry run, so that its hooks or its objects may be on the cluster. */
 export function hasBegun(release: Release, renderRef: string): boolean {
-  const { attempt, lastSuccessful, rollout } = release.status ?? {};
-  if (isUnpinned(release)) return lastSuccessful?.renderRef === renderRef;
-  if (attempt !== undefined && isFor(release, renderRef) && attempt.dryRunPassed) return true;
-  const hasEnded = rollout?.state === 'Failed' || rollout?.state === 'RolledBack';
-  return lastSuccessful?.renderRef === renderRef || (hasEnded && rollout.renderRef === renderRef);
+  const { attempt, rollout } = release.status ?? {};
+  if (isAppliedVersion(release.status, renderRef)) return true;
+  if (isUnpinned(release)) return false;
+  if (attempt?.dryRunPassed === true && isAttemptFor(release, renderRef)) return true;
+  return rollout?.renderRef === renderRef && hasRolloutFailed(rollout);
 }
 
-function isFor(release: Release, renderRef: string): boolean {
+/** The attempt of a rollback names the fallback, but belongs to the render that has failed. */
+function isAttemptFor(release: Release, renderRef: string): boolean {
   const { attempt } = release.status ?? {};
   return attempt?.kind === 'Rollback' ? isRollingBack(release, renderRef) : attempt?.renderRef === renderRef;
 }
 
-/** What is applied after a pin counts as a new render, whatever was applied before. */
+/** Whether a user has removed the pin since the last reconcile. The render of the source then counts as new, even if it is the same. */
 export function isUnpinned({ spec, status }: Release): boolean {
   return status?.pin !== undefined && spec.pin === undefined;
 }
 
-/** @param isNew the render is tested first, and its clocks start with its first object */
-function attemptAt(now: string, renderRef: string, isNew: boolean): Attempt {
-  const attempt = { renderRef, kind: 'Sync', startedAt: now } as const;
-  return isNew ? { ...attempt, dryRunPassed: false } : { ...attempt, dryRunPassed: true, waves: [] };
-}
-
 /**
- * Whether a rollback would have to leave an object that the Release has not applied before. A younger one is from a reconcile that
- * was interrupted. Namespaces have a rule of their own.
+ * Whether a live object that the Release has not applied yet is older than the attempt, so that a rollback has to leave it. A younger
+ * object comes from a reconcile of this attempt that was interrupted. Namespaces have a rule of their own.
  */
 export function isFromBefore({ kind, metadata }: KubeObject, { status = {} }: Release): boolean {
-  if (status.lastHealthy === undefined || kind === 'Namespace') return false;
+  if (fallbackVersion(status) === undefined || kind === 'Namespace') return false;
   // The time of creation is rounded down to a second.
   return Date.parse(metadata.creationTimestamp ?? '') + 1000 <= Date.parse(status.attempt?.startedAt ?? '');
 }

@@ -1,3 +1,8 @@
+// Makes and reads the *checkpoint*: the part of a status that cannot be observed again, such as the history. Backups leave statuses out, so
+// the inventory of the Release has a copy (docs/operation/backup.md, "What Convoy remembers").
+//
+// Example: v2 was rolled back, and then the cluster is restored from a backup. The checkpoint says that v2 has failed, so the controller
+// applies v1 again and does not retry v2. Each change of the checkpoint costs a write, so it leaves out steps that are merely under way.
 import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import { jsonObjectIn } from '../../api/json.ts';
 import type { HookStatus, Release, ReleaseStatus } from '../../api/release.ts';
@@ -6,16 +11,13 @@ import { defined, isMap, omit } from '../objects/value.ts';
 import { FORMAT } from '../../api/format.ts';
 import { lastHooksIn } from './stranded.ts';
 
-// The checkpoint is the part of a status that cannot be observed again. The inventory has it, since backups leave statuses out
-// (docs/operation/backup.md, "What Convoy remembers"). Each change of it costs a write, so it leaves out what is only under way.
-
 export interface Checkpoint {
   status: ReleaseStatus;
   /** What users set with commands, and what the manifest of the Release therefore lacks. */
   spec: Pick<Release['spec'], 'pin' | 'suspend' | 'suspendReason'>;
   /** The annotation `rollback-pin`. */
   pinMark?: string;
-  /** That of the Release. */
+  /** The namespace of the Release, by which a restore into another one is noticed. */
   namespace?: string;
 }
 
@@ -26,10 +28,10 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
   const { chart, contentType, target, lastSuccessful, lastHealthy, history, pin, jobs } = status;
   const { rollout, attempt, probation, sync, unfinished } = status;
   const stranded = status.stranded?.state === 'Progressing' ? undefined : status.stranded;
-  // Without its record, a restored version would pass without the hooks that it still owes.
+  // If a stranded version is left out, its hooks stay. Otherwise it would pass after a restore without the hooks that it still owes.
   const { hookSync, hooks } = stranded === undefined ? lastHooksIn(status) : status;
   const isRollingBack = attempt?.kind === 'Rollback';
-  const isOpen = rollout?.state === 'Progressing' && !isRollingBack;
+  const isUndecided = rollout?.state === 'Progressing' && !isRollingBack;
   const persistent = defined({
     chart,
     contentType,
@@ -42,7 +44,7 @@ export function checkpointOf({ metadata, spec }: Release, status: ReleaseStatus)
     hookSync,
     copiedFrom: status.copiedFrom,
     format: FORMAT,
-    rollout: isOpen ? undefined : rollout && shortened(rollout),
+    rollout: isUndecided ? undefined : rollout && shortened(rollout),
     stranded:
       stranded &&
       defined({ ...omit(stranded, 'message', 'attempt'), hooks: persistentHooks(stranded.hooks) }),

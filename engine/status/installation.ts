@@ -1,18 +1,22 @@
+// Decides whether a chart is rendered as a Helm install or as an upgrade (docs/reference/hooks.md, "Install or upgrade"). An *installation*
+// is a release name in a namespace whose objects exist. chartStatus.ts explains the records of the renders.
+//
+// Example: a new Release takes over a chart that helm has installed as revision 4. The status knows no installation, so the controller asks
+// the cluster. If the live objects are those of the wanted chart, it is rendered as revision 4 without hooks, and else as an upgrade to 5.
 import type { ChartRender, ReleaseStatus } from '../../api/release.ts';
+import { appliedVersion } from '../../api/version.ts';
 import type { HelmAction } from '../objects/kubeObject.ts';
 import { omit } from '../objects/value.ts';
-import { begunInstall, lacksPostInstall, owesPostInstall } from './chartStatus.ts';
+import { begunInstall, lacksPostInstall, owesPostInstall, recordOfRender } from './chartStatus.ts';
 import { CHART_FORMAT } from '../migrate/charts.ts';
-
-// An installation is a release name in a namespace whose objects exist (docs/reference/hooks.md, "Install or upgrade").
 
 /** The input of a chart that is about to be rendered. */
 export interface WantedChart {
   /** `namespace/name` of its installation. */
   installation: string;
-  /** Its latest render. */
+  /** The record of this input, if it was rendered before. */
   known: ChartRender | undefined;
-  /** It was rolled back. Another render of it would be tried again. */
+  /** This input was rolled back. A new render of it would count as a new version, and be tried again. */
   isAbandoned: boolean;
 }
 
@@ -41,6 +45,7 @@ export function helmActionOf(
   const known = keptRender(wanted);
   if (known !== undefined)
     return lacksPostInstall(status, known) ? { ...known, hooks: 'UpgradeAndPostInstall' } : known;
+
   if (isInstalled(status, wanted.installation)) {
     const revision = Math.max(status.chart?.revision ?? 0, appliedRender(status)?.revision ?? 0) + 1;
     return { revision, hooks: owesPostInstall(status) ? 'UpgradeAndPostInstall' : 'Upgrade', format };
@@ -48,8 +53,9 @@ export function helmActionOf(
   if (found === undefined || isInstalling(status, wanted.installation))
     return { revision: 1, hooks: 'Install', format };
   const { revision, latest = revision, isSame } = found;
+
   if (found.owesPostInstall === true) return { revision: latest + 1, hooks: 'UpgradeAndPostInstall', format };
-  // A rollback puts its objects on a new target without hooks, so they do not show that their version has run there.
+  // On a rebuilt target, a rollback may have applied these objects without their hooks. Then the hooks still have to run.
   const hasRun = isSame && appliedRender(status)?.lost !== true;
   return hasRun ? { revision, hooks: 'None', format } : { revision: latest + 1, hooks: 'Upgrade', format };
 }
@@ -64,13 +70,14 @@ export function isInstallAhead(status: ReleaseStatus, { hooks, installation = ''
   return hooks === 'Install' && !isInstalled(status, installation) && !isInstalling(status, installation);
 }
 
-/** An input keeps its revision and its hooks until another input has begun, or its target is gone. */
+/** The record that still holds for the input: it keeps its revision and hooks until another input has begun, or its target is lost. */
 function keptRender({ known, isAbandoned }: WantedChart): ChartRender | undefined {
-  return known?.superseded === true || (known?.lost === true && !isAbandoned) ? undefined : known;
+  if (known?.superseded === true) return undefined;
+  return known?.lost === true && !isAbandoned ? undefined : known;
 }
 
-function appliedRender({ chart, lastSuccessful }: ReleaseStatus): ChartRender | undefined {
-  return chart?.renders.find(({ renderRef }) => renderRef === lastSuccessful?.renderRef);
+function appliedRender(status: ReleaseStatus): ChartRender | undefined {
+  return recordOfRender(status, appliedVersion(status)?.renderRef);
 }
 
 function isInstalled(status: ReleaseStatus, wanted: string): boolean {
@@ -80,7 +87,7 @@ function isInstalled(status: ReleaseStatus, wanted: string): boolean {
   );
 }
 
-/** The objects of an unfinished install are no installation. Nor are those that a rollback has put on an empty target. */
+/** Whether the live objects come from an unfinished install, or from a rollback on an empty target. Neither counts as an installation. */
 function isInstalling(status: ReleaseStatus, wanted: string): boolean {
   return (
     begunInstall(status, wanted) === wanted || (appliedRender(status)?.lost === true && !hasData(status))
@@ -107,7 +114,7 @@ export function withoutInstallation(status: ReleaseStatus): ReleaseStatus {
   };
 }
 
-/** The status in which the cluster decides again about each render, or about one. */
+/** Marks the records of all renders as lost, so that the cluster decides again between install and upgrade. @param only marks only this one */
 export function withLostRenders(status: ReleaseStatus, only?: string): ReleaseStatus {
   const { chart } = status;
   if (chart === undefined) return status;
@@ -122,6 +129,7 @@ export function isTargetEmpty(status: ReleaseStatus = {}): boolean {
   return status.chart?.renders[0]?.lost === true && !hasData(status);
 }
 
+/** Whether the new target has parts of the application, such as claims. */
 function hasData({ arrival }: ReleaseStatus): boolean {
   return arrival?.state === 'Data';
 }

@@ -1,3 +1,8 @@
+// Tracks sync requests. A user writes a request into an annotation. The controller *takes* it by adding it to `status.sync.recent`. It is
+// *active* while `status.attempt.request` names it, and it ends when its entry gets a result.
+//
+// Example: `release sync` writes the request 42, and waits for its result. The request stays active while a gate is closed. When the last
+// wave is applied, its result is `Applied`. If the dry run had failed, the result would be that failure.
 import { SYNC, SYNC_REQUESTED_BY } from '../../api/annotations.ts';
 import type { FailureStage } from '../../api/conditions.ts';
 import { MAX_ACTOR, SYNC_HISTORY } from '../../api/limits.ts';
@@ -83,8 +88,9 @@ export function withRequestRefused(
     refused,
   };
   const others = (status.sync?.recent ?? []).filter(({ id }) => id !== request.id);
-  const ended = others.filter(({ id }) => id !== status.attempt?.request?.id).slice(SYNC_HISTORY - 2);
-  return { ...status, sync: { recent: [entry, ...others.filter((one) => !ended.includes(one))] } };
+  // The list has a limit. It keeps one place for the new entry, and one for the active request.
+  const dropped = others.filter(({ id }) => id !== status.attempt?.request?.id).slice(SYNC_HISTORY - 2);
+  return { ...status, sync: { recent: [entry, ...others.filter((other) => !dropped.includes(other))] } };
 }
 
 function entryOf({ metadata }: Release, { id, force, supersedes }: SyncRequest, at: string): Handled {
@@ -106,25 +112,26 @@ export function finishRequests({ sync, active }: Requests, result: string): Requ
   return { sync: endRequests(known, result), active: undefined };
 }
 
-/**
- * The requests after a reconcile that stopped early. Waiting leaves the request active, and so does a failure before its render
- * is reached; any other failure ends it.
- */
+/** The requests after a reconcile that stopped early. */
 export function requestsAfterStop(requests: Requests, stop: Stop): Requests {
   const { sync, active } = requests;
   const { stage, reason, message } = stop;
-  if (stage === undefined && reason !== 'Suspended') return requests;
-  if (active !== undefined && stage !== undefined && BEFORE_RENDER.has(stage)) return requests;
+  const onlyWaits = stage === undefined && reason !== 'Suspended';
+  if (onlyWaits) return requests;
+
   const result = `${reason}: ${message}`;
-  if (active === undefined || !isRetriedFor(stop))
-    return { sync: endRequests(sync, result), active: undefined };
-  // The request has had no effect yet.
+  const ended = { sync: endRequests(sync, result), active: undefined };
+  if (active === undefined) return ended;
+  // An outage of the source or the cluster says nothing about the render that the request is applying.
+  if (stage !== undefined && BEFORE_RENDER.has(stage)) return requests;
+  if (!isRetried(stop)) return ended;
+  // A temporary refusal is no result yet.
   if (reason === 'Retrying') return requests;
+  // The user sees the failure at once, and the controller keeps trying on their behalf.
   return { sync: withResult(sync, active.id, result), active };
 }
 
-/** The caller sees the failure at once, and the controller keeps trying on their behalf. */
-function isRetriedFor({ resume, stage }: Stop): boolean {
+function isRetried({ resume, stage }: Stop): boolean {
   return resume === 'retry' || (stage === 'Prune' && resume === 'event');
 }
 

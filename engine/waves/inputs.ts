@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Release, ReleaseSpec, Source } from '../../api/release.ts';
+import { appliedVersion, wantedVersion } from '../../api/version.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { followedBy, hasAddress } from '../source/place.ts';
 import { policyOf } from '../objects/policy.ts';
@@ -53,12 +54,14 @@ export function followsInputs(spec: ReleaseSpec): boolean {
 
 /** A pinned Release reads no input, so only the revision of its source is known: that of the pinned render. */
 export function appliedInputsOf({ spec, status = {} }: Release): AppliedInputs | undefined {
-  const { inputs, lastAttempted, lastSuccessful } = status;
-  const applied = (): Inputs => sourceInputs(spec, { own: { revision: lastSuccessful?.revision ?? '' } });
+  const { inputs } = status;
+  const attempted = wantedVersion(status);
+  const lastApplied = appliedVersion(status);
+  const applied = (): Inputs => sourceInputs(spec, { own: { revision: lastApplied?.revision ?? '' } });
   // The spec of a suspended one may name a source that it has never read.
   const read = spec.suspend === true ? { ...applied(), ...inputs } : inputs;
   const versions = spec.pin === undefined ? read : applied();
-  const isRunning = lastAttempted?.renderRef === lastSuccessful?.renderRef;
+  const isRunning = attempted?.renderRef === lastApplied?.renderRef;
   return versions && { versions: comparable(spec, versions), isRunning };
 }
 

@@ -1,10 +1,10 @@
 // The one ending of `apply --atomic` that has not succeeded: the earlier version runs, and nothing more happens until the next command
 // (docs/guides/apply.md, "If --atomic does not succeed").
 import type { Release } from '../../api/release.ts';
+import { lastPassed, wantedVersion } from '../../api/version.ts';
 import { entryKey } from '../../apply/stored/inventory.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import { lastPassed } from '../../engine/health/passed.ts';
 import { versionZeroOf } from '../../engine/rollout/renders.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import type { Invocation } from '../cli/command.ts';
@@ -76,7 +76,7 @@ function stepFor({ before, written }: Replaced, live: Release | undefined): Step
     return reason === 'RolledBack' || status.attempt === undefined ? 'Nothing' : 'Wait';
   const earlier = (before && lastPassed(before)?.renderRef) ?? takenOverIn(live);
   if (earlier === undefined) return isSeen && ready === 'True' ? 'Nothing' : 'Suspend';
-  const { renderRef, failure } = status.lastAttempted ?? {};
+  const { renderRef, failure } = wantedVersion(status) ?? {};
   const isAtRest =
     ready === 'True' || (isSameSpec(live, before) && (failure ?? status.attempt) === undefined);
   return isSeen && renderRef === earlier && isAtRest ? 'Nothing' : { pin: earlier };

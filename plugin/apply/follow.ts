@@ -1,5 +1,6 @@
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { wantedVersion } from '../../api/version.ts';
 import { Follower, type Written } from '../../client/follow/follower.ts';
 import type { SyncState } from '../../client/follow/verdict.ts';
 import { CliProblem } from '../../client/base/problem.ts';
@@ -112,9 +113,9 @@ function isTested({ release, state }: RolloutView): boolean {
 /** Whether the version has failed before any of its objects was applied. */
 function isRejected({ release, inventory, state }: RolloutView): boolean {
   if (state.phase !== 'failed') return false;
-  const { lastAttempted } = release.status ?? {};
-  if ('unreadable' in inventory) return ['DryRun', 'Store'].includes(lastAttempted?.failure?.stage ?? '');
-  return !inventory.some(({ uid, renderRef }) => uid !== undefined && renderRef === lastAttempted?.renderRef);
+  const wanted = wantedVersion(release.status);
+  if ('unreadable' in inventory) return ['DryRun', 'Store'].includes(wanted?.failure?.stage ?? '');
+  return !inventory.some(({ uid, renderRef }) => uid !== undefined && renderRef === wanted?.renderRef);
 }
 
 function linesOfAll(views: readonly RolloutView[], now: Date): Map<string, string> {

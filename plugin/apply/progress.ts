@@ -1,5 +1,6 @@
 // What `apply` and `rollback` show while they wait. It leaves the outcome to their report.
 import type { Release } from '../../api/release.ts';
+import { fallbackVersion } from '../../api/version.ts';
 import { rolloutDeadline } from '../../client/lines/deadline.ts';
 import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
@@ -91,14 +92,15 @@ function waitsText(release: Release): string | undefined {
 
 /** What happens next with the version. @param when says a time */
 function nextStepText(release: Release, when: (until: number) => string): string | undefined {
-  const { rollout, lastHealthy } = release.status ?? {};
+  const { rollout } = release.status ?? {};
+  const fallback = fallbackVersion(release.status);
   if (rollout === undefined) return undefined;
-  const earlier = versionName(release, lastHealthy?.renderRef);
+  const earlier = versionName(release, fallback?.renderRef);
   if (isRolledBack(release)) return `going back to ${earlier}`;
   if (isBeforeApply(release)) return undefined;
   const until = rolloutDeadline(release)?.until;
   if (until === undefined) return undefined;
   const goesBack =
-    policyOf(release).rollsBack && lastHealthy !== undefined && lastHealthy.renderRef !== rollout.renderRef;
+    policyOf(release).rollsBack && fallback !== undefined && fallback.renderRef !== rollout.renderRef;
   return `if it is not healthy ${when(until)}, it ${goesBack ? `goes back to ${earlier}` : 'fails'}`;
 }

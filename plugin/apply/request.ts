@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { formatSyncRequest, joinOrReplace, type Rerender } from '../../api/syncRequest.ts';
+import { hasRolloutFailed, isWantedVersion, wantedVersion } from '../../api/version.ts';
 import { handledIds, requestSync } from '../../client/act/sync.ts';
 import type { Session } from '../../client/session/session.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
@@ -17,7 +18,6 @@ import type { Flags } from '../cli/flags.ts';
 import { persistentDeadline } from './settings.ts';
 import { failsCommand, needsForce } from '../../engine/summary/reasons.ts';
 import { failedJobOf } from '../../engine/summary/failedJob.ts';
-import { hasRolloutFailed } from '../../engine/objects/verdicts.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
 
 /** What the command knows about the source as it is now. */
@@ -41,13 +41,14 @@ export function triesAgain(
   { retry, wait, deadlineMs }: Pick<Flags, 'retry' | 'wait' | 'deadlineMs'>,
 ): boolean {
   if (live === undefined) return false;
-  const { rollout, lastAttempted, hooks = [] } = live.status ?? {};
-  const isEnded = hasRolloutFailed(live.status);
+  const { rollout, hooks = [] } = live.status ?? {};
+  const attempted = wantedVersion(live.status);
+  const isEnded = hasRolloutFailed(rollout);
   // Without a failure policy, only the reason or a Job says that the version has failed.
-  const isUnstored = lastAttempted?.failure?.stage === 'Store';
+  const isUnstored = attempted?.failure?.stage === 'Store';
   const isStuck =
     retry && (needsForce(readinessOf(live).reason) || failedJobOf(live) !== undefined || isUnstored);
-  const failed = isEnded ? rollout : isStuck && !hooks.some(isRunning) ? lastAttempted : undefined;
+  const failed = isEnded ? rollout : isStuck && !hooks.some(isRunning) ? attempted : undefined;
   // Force would stop a migration that has outlasted its timeout.
   if (failed === undefined || hooks.some(({ runsOn }) => runsOn)) return false;
   const isSame = renderRef === undefined ? hasSameInput(release, live) : renderRef === failed.renderRef;
@@ -80,7 +81,7 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
 /** Whether the controller may have a revision from before the last push, also for another Release. */
 function needsFetch({ spec, status }: Release, { renderRef, isFresh }: KnownInput): boolean {
   const sources = [spec.source, spec.content?.helm?.valuesSource ?? {}];
-  const isKnown = renderRef !== undefined && renderRef === status?.lastAttempted?.renderRef;
+  const isKnown = renderRef !== undefined && isWantedVersion(status, renderRef);
   return !isFresh && !isKnown && sources.some(hasAddress);
 }
 
@@ -92,7 +93,7 @@ async function requestIfNeeded(
   const { metadata, spec, status = {} } = stored;
   const isSame = isSameSpec(stored, live);
   const { reason } = readinessOf(live ?? stored);
-  const isOtherRender = known.renderRef !== status.lastAttempted?.renderRef;
+  const isOtherRender = !isWantedVersion(status, known.renderRef);
   const isManual = policyOf({ spec }).isManual && (!isSame || isOtherRender || reason === 'WaitingForSync');
   // A suspension hides the failure that `--atomic` has ended with.
   const mayHaveFailed = (failsCommand(reason) && !needsForce(reason)) || live?.spec.suspend === true;

@@ -1,16 +1,11 @@
 // Which version `rollback` goes to without `--to` (docs/reference/rollout.md, "History and pins").
 import type { Release } from '../../api/release.ts';
+import { hasVersionPassed, lastPassed } from '../../api/version.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { parseReference, type Reference } from '../../client/history/stored.ts';
 import { readinessOf, releaseCondition } from '../../client/state/readiness.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
-import {
-  goodVersionBefore,
-  goodVersionBehindFailure,
-  versionsOf,
-  wasHealthy,
-} from '../../engine/rollout/versions.ts';
-import { lastPassed } from '../../engine/health/passed.ts';
+import { goodVersionBefore, goodVersionBehindFailure, versionsOf } from '../../engine/rollout/versions.ts';
 import { isCancelled, isRollbackPin } from './wanted.ts';
 
 /** Ends the mark of a pin that replaces one of `release pin`, so that no `apply` ends it either. */
@@ -36,12 +31,12 @@ export function rollbackTargetOf(release: Release): RollbackTarget {
   const pinnedRef = spec.pin?.renderRef ?? pinned?.renderRef;
   const isUnderWay =
     (isRollbackPin(release) || isRollbackPin(release, HELD)) && readinessOf(release).status !== 'True';
-  if (isUnderWay && (pinnedRef === lastHealthy?.renderRef || wasHealthy(versions, pinnedRef)))
+  if (isUnderWay && hasVersionPassed(release, pinnedRef))
     return { to: parseReference(String(pinnedNumber(release) ?? pinnedRef), 'spec.pin'), isContinued: true };
   const at = versions.findLastIndex(
     ({ renderRef, number }) => renderRef === pinned?.renderRef && (pinned.history ?? number) === number,
   );
-  const number = goodVersionBefore(versions, Math.max(at, 0))?.number;
+  const number = goodVersionBefore(release, Math.max(at, 0))?.number;
   if (number !== undefined) return { to: { number } };
   // Many bad versions in a row push the last healthy one out of the history, but it stays stored.
   const isPushedOut = history.every(

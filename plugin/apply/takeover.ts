@@ -2,6 +2,7 @@
 import { describe, groupOf, isNamespace, keyString, type KubeObject } from '../../api/object.ts';
 import { isOwnedByAnother } from '../../api/ownership.ts';
 import { count, firstLines } from '../../api/text.ts';
+import { hasAppliedVersion } from '../../api/version.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { type Foreign, type Upcoming, whyUnread } from '../../client/diff/changes.ts';
 import { objectsIn } from '../../engine/chart/output.ts';
@@ -79,7 +80,7 @@ export async function recordedByHelm({
   release,
 }: Upcoming): Promise<ReadonlyMap<string, KubeObject>> {
   const { spec, status } = release;
-  if (contentTypeOf(spec, status) !== 'helm' || status?.lastSuccessful !== undefined) return new Map();
+  if (contentTypeOf(spec, status) !== 'helm' || hasAppliedVersion(status)) return new Map();
   const own = helmReleaseOf(release);
   const record = await helmRecordOf(target, own);
   const { manifest = '' } = (record?.status === 'deployed' ? readRecord(record.data) : undefined) ?? {};

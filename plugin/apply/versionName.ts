@@ -1,5 +1,6 @@
 import { commandOf } from '../../api/command.ts';
 import type { Release } from '../../api/release.ts';
+import { unfinishedVersions, wantedVersion } from '../../api/version.ts';
 import { shortDigest } from '../../client/text/text.ts';
 import { BEFORE_TAKEOVER, pinnedNumber } from '../../engine/rollout/renders.ts';
 
@@ -8,13 +9,15 @@ import { BEFORE_TAKEOVER, pinnedNumber } from '../../engine/rollout/renders.ts';
  * to the history, but keeps the number that the user has chosen.
  */
 export function versionName(release: Release, renderRef: string | undefined): string {
-  const { history = [], unfinished = [], lastAttempted } = release.status ?? {};
+  const { history = [] } = release.status ?? {};
+  const unfinished = unfinishedVersions(release.status);
+  const wanted = wantedVersion(release.status);
   const entries = history.filter((one) => one.renderRef === renderRef);
   const pinned = renderRef === release.spec.pin?.renderRef ? pinnedNumber(release) : undefined;
   const entry = entries.find(({ number }) => number === pinned) ?? entries[0];
-  const isLatest = renderRef === undefined || renderRef === lastAttempted?.renderRef;
+  const isLatest = renderRef === undefined || renderRef === wanted?.renderRef;
   const { revision = '' } =
-    entry ?? [lastAttempted, ...unfinished].find((one) => one?.renderRef === renderRef) ?? {};
+    entry ?? [wanted, ...unfinished].find((one) => one?.renderRef === renderRef) ?? {};
   const mark = isLatest ? commandOf(release) : undefined;
   const ofCommand = mark?.generation === release.metadata.generation ? mark?.input : undefined;
   // The entry that a pin adds does not say what the command has applied.
@@ -46,8 +49,9 @@ function revisionText(revision: string): string {
 
 /** Replaces the digests of renders in a message by their names, and shortens all others. */
 export function withVersionNames(release: Release, text: string): string {
-  const { history = [], lastAttempted } = release.status ?? {};
-  const known = new Set([lastAttempted, ...history].map((one) => one?.renderRef));
+  const { history = [] } = release.status ?? {};
+  const wanted = wantedVersion(release.status);
+  const known = new Set([wanted, ...history].map((one) => one?.renderRef));
   return shortDigest(
     text.replaceAll(/(?:render |(?<= ))(sha256:\w{64})/g, (whole, renderRef: string) =>
       known.has(renderRef) ? versionName(release, renderRef) : whole,

@@ -1,9 +1,9 @@
 import type { HistoryEntry, Release } from '../../api/release.ts';
+import { appliedVersion, lastPassed, unfinishedVersions } from '../../api/version.ts';
 import { fieldChanges } from '../../client/compare/compare.ts';
 import type { HistoryDiff } from '../../client/history/renders.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { ago, shortDigest } from '../../client/text/text.ts';
-import { lastPassed } from '../../engine/health/passed.ts';
 import { type CommitFacts, commitFactsOf } from '../../engine/source/revisions.ts';
 
 /** The output of `release history diff -o json`. */
@@ -86,7 +86,9 @@ export function historyData(release: Release): unknown {
 
 /** If the same render was applied several times, only its newest entry shows the roles. */
 function rolesOf({ number, renderRef }: HistoryEntry, release: Release): Role[] {
-  const { history = [], lastSuccessful, rollout, pin, unfinished = [] } = release.status ?? {};
+  const { history = [], rollout, pin } = release.status ?? {};
+  const applied = appliedVersion(release.status);
+  const unfinished = unfinishedVersions(release.status);
   const newest = history.find((entry) => entry.renderRef === renderRef);
   if (newest?.number !== number) return [];
   const outcome =
@@ -96,7 +98,7 @@ function rolesOf({ number, renderRef }: HistoryEntry, release: Release): Role[] 
   const ended = { RolledBack: 'rolled back', Failed: 'failed' } as const;
   const end = outcome === 'RolledBack' || outcome === 'Failed' ? ended[outcome] : undefined;
   return [
-    ...(lastSuccessful?.renderRef === renderRef ? (['applied'] as const) : []),
+    ...(applied?.renderRef === renderRef ? (['applied'] as const) : []),
     ...(pin?.renderRef === renderRef ? (['pinned'] as const) : []),
     ...(lastPassed(release)?.renderRef === renderRef ? (['last healthy'] as const) : []),
     ...(end === undefined ? [] : [end]),

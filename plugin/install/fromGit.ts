@@ -2,6 +2,7 @@
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { hasAppliedVersion, wantedFailure } from '../../api/version.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { withoutSyncWave } from '../../engine/admission/registration.ts';
 import { grantObjects, memberGrants, replacedBindings } from '../../engine/installation/grants.ts';
@@ -123,7 +124,7 @@ async function bootstrap(change: Change, { files, clone, place, branch }: Workpl
   io.stdout.write(`Convoy ${plan.record.version} on ${session.server}, in namespace ${namespace}\n`);
   // Under the field manager of the controller, so that a later commit can also remove fields.
   const asController = { ...options, manager: FIELD_MANAGER, force: options.force || before !== undefined };
-  const isFollowing = before?.git !== undefined && live?.status?.lastSuccessful !== undefined;
+  const isFollowing = before?.git !== undefined && hasAppliedVersion(live?.status);
   if (!isFollowing) {
     await createTeams(change, plan);
     const rights = `Releases in ${namespace} may write everything`;
@@ -181,7 +182,11 @@ function refuseOtherRoot(
         ],
       },
     );
-  if (live?.status?.lastSuccessful !== undefined && !(isRoot(live) && sameJson(placeIn(live), placeIn(root))))
+  if (
+    live !== undefined &&
+    hasAppliedVersion(live.status) &&
+    !(isRoot(live) && sameJson(placeIn(live), placeIn(root)))
+  )
     throw new CliProblem(`Release ${name} in ${namespace} follows something else, so nothing was changed`, {
       hints: [
         'check --context',
@@ -203,7 +208,7 @@ async function startRoot({ call, session: { client }, options }: Change, root: R
     const hasFetched = (object: KubeObject): boolean => {
       ({ status } = object as Release);
       const isCurrent = status?.observedGeneration === object.metadata.generation;
-      return isCurrent && (status?.source?.revision ?? status?.lastAttempted?.failure) !== undefined;
+      return isCurrent && (status?.source?.revision ?? wantedFailure(status)) !== undefined;
     };
     await untilObjects(client, [root], hasFetched, options.signal);
     const { revision } = status?.source ?? {};
@@ -211,7 +216,7 @@ async function startRoot({ call, session: { client }, options }: Change, root: R
     // It has applied nothing. Without it, the next command gets a new answer.
     await client.delete(RESOURCES.Release, root.metadata);
     throw new CliProblem('the controller cannot read the repository', {
-      why: [status?.lastAttempted?.failure?.message ?? ''],
+      why: [wantedFailure(status)?.message ?? ''],
       hints: [
         'for a private repository, add --git-login password=TOKEN_FILE',
         'if the repository is empty, push a first commit',

@@ -1,6 +1,7 @@
 import { formatDuration, parseDuration } from '../../api/duration.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { appliedVersion } from '../../api/version.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import type { Session } from '../../client/session/session.ts';
 import { releaseCondition } from '../../client/state/readiness.ts';
@@ -24,13 +25,10 @@ export async function refuseUnhealthyDependency(
   release: Release,
   change: { company: readonly Release[]; renderRef?: string | undefined },
 ): Promise<void> {
-  const { lastSuccessful, attempt, rollout } = release.status ?? {};
+  const { attempt, rollout } = release.status ?? {};
+  const applied = appliedVersion(release.status);
   // Like the controller, this holds back no render that has begun.
-  const begun = [
-    lastSuccessful,
-    attempt?.waves && attempt,
-    attempt?.kind === 'Rollback' ? rollout : undefined,
-  ];
+  const begun = [applied, attempt?.waves && attempt, attempt?.kind === 'Rollback' ? rollout : undefined];
   if (begun.some((one) => one !== undefined && one.renderRef === change.renderRef)) return;
   for (const { key, strategy, namespace, name } of dependenciesOf(release)) {
     if (strategy === 'waitForApplied' || change.company.some((one) => storeKey(one) === key)) continue;

@@ -1,4 +1,5 @@
 import type { HookStatus, Release } from '../../api/release.ts';
+import { strandedVersion } from '../../api/version.ts';
 import type { Page } from '../../client/lines/page.ts';
 import { type Column, table } from '../page/table.ts';
 import { span } from '../../client/text/span.ts';
@@ -38,7 +39,7 @@ export function hookTable(hooks: readonly HookStatus[], page: Page): string[] {
 
 /** The hooks of the version that runs while the next one cannot start. */
 export function strandedHookTable({ status }: Release, page: Page): string[] {
-  const { hooks = [], renderRef = '' } = status?.stranded ?? {};
+  const { hooks = [], renderRef = '' } = strandedVersion(status) ?? {};
   if (hooks.length === 0) return [];
   return [`Hooks of the version before (${shortDigest(renderRef)}):`, ...hookTable(hooks, page)];
 }

@@ -2,6 +2,7 @@ import { clusterAt, clusterName } from '../../api/clusterRef.ts';
 import { count } from '../../api/text.ts';
 import { limitText } from '../../api/duration.ts';
 import { stripVTControlCharacters } from 'node:util';
+import { strandedVersion } from '../../api/version.ts';
 import { defined } from '../../engine/objects/value.ts';
 import { describe } from '../../api/object.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
@@ -44,7 +45,7 @@ export function whyData(report: WhyReport): Record<string, unknown> {
     },
     ...(gate === undefined ? {} : { gate: gateData(gate) }),
     ...(hooks.length === 0 ? {} : { hooks }),
-    ...(release.status?.stranded && { stranded: release.status.stranded }),
+    ...(strandedVersion(release.status) && { stranded: strandedVersion(release.status) }),
     ...(release.status?.unpruned && { unpruned: release.status.unpruned }),
     ...(report.warnings.length > 0 && { warnings: report.warnings }),
     objects: objects.map(objectData),

@@ -100,7 +100,7 @@ export class MemberController {
 
   constructor(
     client: KubeClient,
-    { resource, statusOf: statusFor }: BenchKind,
+    { resource, statusOf: strandOrResume }: BenchKind,
     onError: (error: unknown) => void,
   ) {
     const members = new Reflector(listWatchOf(client, resource), { onFault: ({ error }) => onError(error) });
@@ -108,7 +108,12 @@ export class MemberController {
     const changed = (member: KubeObject): void => {
       if (valueAt(member, '/status/observedGeneration') === member.metadata.generation) return;
       client
-        .patch(resource, member.metadata, { type: 'merge', patch: { status: statusFor(member) } }, options)
+        .patch(
+          resource,
+          member.metadata,
+          { type: 'merge', patch: { status: strandOrResume(member) } },
+          options,
+        )
         .catch(onError);
     };
     members.addHandler({ onAdd: changed, onUpdate: changed });

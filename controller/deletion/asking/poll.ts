@@ -3,6 +3,7 @@ import { RESOURCES } from '../../../api/group.ts';
 import { type KubeObject, storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { ReleaseSet } from '../../../api/set.ts';
+import { appliedVersion, isAppliedVersion, wantedVersion } from '../../../api/version.ts';
 import { changesSpec } from '../../../engine/drift/comparable.ts';
 import { takenBackBy } from '../../../engine/plan/deletion.ts';
 import {
@@ -136,7 +137,7 @@ export class Poll {
     const { renderRef, children = [] } = this.#wantedObjects.get(parent.metadata.uid) ?? {};
     return (
       !isReleaseSet(parent) &&
-      renderRef !== parent.status?.lastSuccessful?.renderRef &&
+      !isAppliedVersion(parent.status, renderRef) &&
       children.some((one) => storeKey(one) === storeKey(child))
     );
   }
@@ -219,10 +220,12 @@ export class Poll {
     const replies: Reply[] = this.#hasTarget(from) ? [{ kind: 'rendered', from, wants: wantedObjects }] : [];
     if (this.#run.services.others.targetOf(from) !== HOME || this.#run.services.command !== undefined)
       return replies;
-    const { lastSuccessful, lastAttempted, attempt } = from.status ?? {};
+    const { attempt } = from.status ?? {};
+    const applied = appliedVersion(from.status);
+    const wanted = wantedVersion(from.status);
     const isApplied = this.#isAsker(from)
       ? wantedObjects.renderRef === this.#options.own?.renderRef
-      : wantedObjects.renderRef === lastSuccessful?.renderRef &&
+      : wantedObjects.renderRef === applied?.renderRef &&
         (attempt?.renderRef ?? wantedObjects.renderRef) === wantedObjects.renderRef;
     const isItself = (child: KubeObject): boolean =>
       child.kind === 'Release' && storeKey(child) === storeKey(release);
@@ -231,7 +234,7 @@ export class Poll {
     if (
       deletionTimestamp !== undefined &&
       wantedObjects.children.some(isItself) &&
-      (!isApplied || (lastAttempted?.at ?? '') >= deletionTimestamp)
+      (!isApplied || (wanted?.at ?? '') >= deletionTimestamp)
     )
       return [{ kind: 'makes it again', from }];
     const coming = this.#comingIn(wantedObjects, isApplied).filter(

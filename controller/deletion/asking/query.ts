@@ -2,6 +2,7 @@ import pMap from 'p-map';
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { keyString, type KubeObject, type ObjectKey, storeKey } from '../../../api/object.ts';
 import { labelValue } from '../../../api/ownership.ts';
+import { isAppliedVersion } from '../../../api/version.ts';
 import { CONCURRENCY, partition } from '../../../apply/cluster/cluster.ts';
 import { inventoriesOf } from '../../../apply/live/lineage.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
@@ -146,7 +147,7 @@ async function listedBy({ services }: ReleaseRun, { metadata }: ReleaseOrSet): P
 }
 
 function hasApplied(one: ReleaseOrSet, renderRef: string): boolean {
-  return one.kind === 'Release' && isSettled(one) && one.status?.lastSuccessful?.renderRef === renderRef;
+  return one.kind === 'Release' && isSettled(one) && isAppliedVersion(one.status, renderRef);
 }
 
 function keysOf(objects: readonly ObjectKey[]): Set<string> {

@@ -1,3 +1,7 @@
+// Creates the objects that the preSync hooks of a render need, ahead of its waves.
+//
+// Example: the migration Job of a first install runs as a ServiceAccount from the same render. That ServiceAccount is created before the
+// Job. An object that an earlier version has applied stays as it is until the hooks have passed.
 import type { Hook } from '../../../engine/hooks/hook.ts';
 import { neededByHooks } from '../../../engine/hooks/needs.ts';
 import { planFor } from '../../../engine/plan/chartPlan.ts';
@@ -8,11 +12,7 @@ import { writeInventory } from './apply.ts';
 import { reportChanges } from '../outcome/events.ts';
 import { listObjects } from '../rendering/listing.ts';
 
-/**
- * Creates what the preSync hooks need of their own render.
- * Objects of an earlier apply stay as they are until the hooks have passed.
- * @throws ReconcileError
- */
+/** @throws ReconcileError */
 export async function applyAhead(
   run: ReleaseRun,
   current: CurrentRender,

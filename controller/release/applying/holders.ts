@@ -1,3 +1,8 @@
+// Handles a *holder*: an object that has left the source, and that makes the API server reject a new one. The prune would delete it, but
+// comes only after the new object is applied.
+//
+// Example: v2 renames an Ingress, and the admission webhook rejects the new one, because the old Ingress has its host. The controller prunes
+// the old Ingress first, and retries. If it may not prune the holder, the status names it.
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { describe, keyString } from '../../../api/object.ts';
 import { firstLines } from '../../../api/text.ts';
@@ -16,44 +21,64 @@ export function searchOf({ services, release, signal }: ReleaseRun, current: Cur
   return { ...current, target: services.target, release, renderRef: current.rendered.renderRef, signal };
 }
 
-/**
- * If an object that has left the source holds what a new one needs, or the rule that rejects it, prunes it first, or else names it.
- * @returns the stop with what was found
- */
+/** Prunes the holders of the rejected objects, or else names them. @returns the stop with what was found */
 export async function clearHolders(
   run: ReleaseRun,
   current: CurrentRender,
   stop: ReconcileError,
 ): Promise<ReconcileError> {
   if (stop.reason !== 'ApplyFailed' && stop.reason !== 'Retrying') return stop;
-  const { release } = run;
   const search = searchOf(run, current);
-  const holdersOf = holderFinder(search);
-  const errors: unknown[] = stop.cause instanceof AggregateError ? stop.cause.errors : [];
-  const ofEach: Holder[][] = [];
-  for (const [index, key] of stop.refused.entries()) {
-    const error = errors[index];
-    ofEach.push(error instanceof ApiError ? await holdersOf(error.serverMessage, key) : []);
-  }
-  const [pruned, staying] = [entriesOf(ofEach.flat(), true), entriesOf(ofEach.flat(), false)];
+  const rejections = await rejectionsOf(stop, search);
+  const holders = rejections.flatMap((rejection) => rejection.holders);
+  const prunable = entriesOf(holders.filter(({ isPruned }) => isPruned));
+
   // Nothing is given up for a new version that fails anyway.
-  const isOfUse =
-    isWayBack(search) ||
-    ofEach.every((holders, index) => holders.some(({ isPruned }) => isPruned) || isRetryable(errors[index]));
-  if (pruned.length > 0 && isOfUse) {
-    const blocker = await pruneEntries(run, current, pruned, { isUrgent: true });
+  const isSolvable = ({ holders, error }: Rejection): boolean =>
+    holders.some(({ isPruned }) => isPruned) || isRetryable(error);
+  if (prunable.length > 0 && (isWayBack(search) || rejections.every(isSolvable))) {
+    const blocker = await pruneEntries(run, current, prunable, { isUrgent: true });
     const message =
       blocker?.message ??
-      `${firstLines(pruned, 10, describe).join(', ')} has left the source and is in the way, so it is pruned first`;
+      `${firstLines(prunable, 10, describe).join(', ')} has left the source and is in the way, so it is pruned first`;
     return new ReconcileError(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
   }
+  return withStayingHolders(run, current, stop, entriesOf(holders.filter(({ isPruned }) => !isPruned)));
+}
+
+interface Rejection {
+  error: unknown;
+  holders: Holder[];
+}
+
+/** One item for each object that the API server has rejected. */
+async function rejectionsOf({ cause, refused }: ReconcileError, search: HolderSearch): Promise<Rejection[]> {
+  const holdersOf = holderFinder(search);
+  // The errors have the order of the rejected objects.
+  const errors: unknown[] = cause instanceof AggregateError ? cause.errors : [];
+  const rejections: Rejection[] = [];
+  for (const [index, key] of refused.entries()) {
+    const error = errors[index];
+    rejections.push({
+      error,
+      holders: error instanceof ApiError ? await holdersOf(error.serverMessage, key) : [],
+    });
+  }
+  return rejections;
+}
+
+/** Adds the holders that Convoy does not prune to the message, with what the user can do. */
+function withStayingHolders(
+  { release }: ReleaseRun,
+  { purpose }: CurrentRender,
+  stop: ReconcileError,
+  staying: readonly InventoryEntry[],
+): ReconcileError {
   const [first] = staying;
   if (first === undefined) return stop;
-  // After a rollback, a deleted one would come back at once.
-  const advice =
-    policyOf(release).prunes && current.purpose !== 'Rollback' && first.kept !== true
-      ? `first apply a version with neither ${first.kind}`
-      : 'delete it';
+  // If the user deleted the holder by hand, a rollback would bring it back at once.
+  const canBePruned = policyOf(release).prunes && purpose !== 'Rollback' && first.kept !== true;
+  const advice = canBePruned ? `first apply a version with neither ${first.kind}` : 'delete it';
   const what =
     first.kind === 'Service'
       ? `holds it, and has left the source – ${advice}, or choose another one`
@@ -68,7 +93,7 @@ export async function clearHolders(
   });
 }
 
-/** After a rename, the old object takes the place that the new one needs, and is pruned only after that exists. */
+/** Names the old objects that fill a quota. After a rename, the old object counts against it until the new one exists. */
 export function nameQuotaHolders(stop: ReconcileError, { inventory, plan }: CurrentRender): void {
   const refusals = stop.message.split('\n').filter((line) => line.includes('exceeded quota'));
   if (refusals.length === 0) return;
@@ -88,9 +113,9 @@ export function nameQuotaHolders(stop: ReconcileError, { inventory, plan }: Curr
 }
 
 /**
- * A bad version can bring a rule that rejects the inventory too, which is written before anything goes back. The stored one lists that
- * rule, so it is restored or pruned without a write.
- * @throws the error in any case: the next reconcile writes again
+ * A bad version can bring an admission rule that rejects writes of the inventory. That would block a rollback, which writes the inventory
+ * first. So this restores or prunes that rule without such a write. The stored inventory lists the rule already.
+ * @throws the error in any case: the next reconcile writes the inventory again
  */
 export async function clearForInventory(
   run: ReleaseRun,
@@ -110,10 +135,10 @@ export async function clearForInventory(
   const holders = await holderFinder(search)(error.serverMessage, {
     namespace: release.metadata.namespace ?? '',
   });
-  await pruneEntries(run, current, entriesOf(holders, true), { isUrgent: true });
+  await pruneEntries(run, current, entriesOf(holders.filter(({ isPruned }) => isPruned)), { isUrgent: true });
   throw error;
 }
 
-function entriesOf(holders: readonly Holder[], isPruned: boolean): InventoryEntry[] {
-  return [...new Set(holders.filter((one) => one.isPruned === isPruned).map(({ entry }) => entry))];
+function entriesOf(holders: readonly Holder[]): InventoryEntry[] {
+  return [...new Set(holders.map(({ entry }) => entry))];
 }

@@ -1,3 +1,8 @@
+// Makes sure that a Job of a render runs once, even if it was removed since (docs/reference/waves.md, "Jobs"). `status.jobs` records how the
+// Job has ended, for each render that the Release can go back to.
+//
+// Example: a Job seeds a database, completes, and is removed after its TTL. That looks like drift, but the record says Complete. So the Job
+// is not applied again, and counts as healthy. A forced sync sets the record to Due, and then the Job runs again.
 import { MAX_JOBS } from '../../../api/limits.ts';
 import { keyString } from '../../../api/object.ts';
 import type { JobRecord } from '../../../api/release.ts';
@@ -8,40 +13,61 @@ import { deleteObjects } from '../../deletion/objects/deleteObjects.ts';
 import { ReconcileError } from '../../base/reconcileError.ts';
 import { recordsOf } from '../../../engine/plan/jobRecord.ts';
 
-// A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs").
-// `status.jobs` records that for each render that the Release can go back to.
-
-/** Before an apply: marks the Jobs of the render that have ended and are removed or replaced, so that they are not applied again. */
+/** Before an apply: marks in the inventory which Jobs of the render have ended and must not be applied again. */
 export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: readonly JobRecord[]): void {
-  const { services, release } = run;
   const { rendered, inventory } = current;
-  const observer = services.observer.of(release);
+  const observer = run.services.observer.of(run.release);
   for (const planned of jobsOf(current)) {
     const { key } = planned;
-    const { exists = false, ended } = observer.get(key) ?? {};
-    const wasSent = observer.get(key)?.wasSent(bodyOf(current, planned)) === true;
+    const tracked = observer.get(key);
+    const exists = tracked?.exists === true;
+    // This process has sent the Job as the render has it.
+    const wasSent = tracked?.wasSent(bodyOf(current, planned)) === true;
     // Without a watch, only a read after its apply tells that the Job is gone.
     if (!observer.isWatched(planned) && (exists || !wasSent)) continue;
+
     const recorded = recordsOf(jobs, rendered, planned)[0]?.result;
-    // The Job of a later render may be in its place.
-    const isGoingBack = current.purpose !== 'Sync' && !wasSent && planned.purgeOrder === undefined;
-    if (exists && isGoingBack && recorded === 'Complete') inventory.endedAs(key, recorded);
-    if (exists) continue;
-    const { uid, renderRef, purged } = inventory.get(key) ?? {};
-    // A UID means that the forced sync has applied it, and that its end was not recorded.
-    const known = recorded === 'Due' && uid !== undefined ? undefined : recorded;
-    if (purged === true && renderRef === rendered.renderRef) continue;
-    const isOfRender = uid !== undefined && renderRef === rendered.renderRef;
-    const wasApplied = isOfRender || (wasSent && planned.purgeOrder === undefined);
-    const result = known ?? (wasApplied ? ((wasSent ? ended : undefined) ?? 'Unknown') : 'Due');
+    if (exists) {
+      // When going back, the live Job may be that of a later render. The Job of this render has run, and must not replace it.
+      const isOfLaterRender = current.purpose !== 'Sync' && !wasSent && planned.purgeOrder === undefined;
+      if (isOfLaterRender && recorded === 'Complete') inventory.endedAs(key, recorded);
+      continue;
+    }
+
+    const entry = inventory.get(key);
+    if (entry?.purged === true && entry.renderRef === rendered.renderRef) continue;
+    const result = resultOfMissingJob(current, planned, { recorded, wasSent, seenEnd: tracked?.ended });
     if (result === 'Due') inventory.missing(key);
     else inventory.endedAs(key, result);
   }
 }
 
+type JobResult = JobRecord['result'];
+
+/** How a Job has ended that does not exist; Due if it has yet to run. */
+function resultOfMissingJob(
+  { rendered, inventory }: CurrentRender,
+  { key, purgeOrder }: PlannedObject,
+  {
+    recorded,
+    wasSent,
+    seenEnd,
+  }: { recorded: JobResult | undefined; wasSent: boolean; seenEnd: JobResult | undefined },
+): JobResult {
+  const { uid, renderRef } = inventory.get(key) ?? {};
+  // A record that says Due is outdated once the entry has a UID: the forced sync has applied the Job, and its end was not recorded.
+  const isOutdated = recorded === 'Due' && uid !== undefined;
+  if (recorded !== undefined && !isOutdated) return recorded;
+
+  const wasApplied =
+    (uid !== undefined && renderRef === rendered.renderRef) || (wasSent && purgeOrder === undefined);
+  if (!wasApplied) return 'Due';
+  return wasSent ? (seenEnd ?? 'Unknown') : 'Unknown';
+}
+
 /**
- * Deletes the Jobs of an abandoned render that still run in the place of completed ones, without waiting. One that has ended stays, with
- * its logs.
+ * When going back, deletes the running Job of the later render if the Job of this render has completed under the same name. It does not
+ * wait for the deletion. A Job that has ended stays, with its logs.
  * @returns ReconcileError `PruneFailed` if a deletion is refused
  */
 export async function stopReplacedJobs(
@@ -107,7 +133,7 @@ function jobsOf({ plan }: CurrentRender): PlannedObject[] {
   return objectsOfPlan(plan).filter(({ key }) => isJob(key));
 }
 
-/** Equal for renders that do not change the Job: they do not run it again. */
+/** The digest of the Job. It is equal for renders that do not change the Job, so those do not run it again. */
 function bodyOf({ rendered }: CurrentRender, { key }: PlannedObject): string {
   return rendered.bodies.get(keyString(key))?.digest ?? '';
 }

@@ -1,6 +1,11 @@
+// Once a new render is applied, tests by a dry run whether the fallback could replace it. The result is the condition RollbackReady
+// (docs/reference/applying.md, "The state of a rollout").
+//
+// Example: v2 enlarges a claim, which cannot shrink again. The condition turns False and names the claim, before any rollback is needed.
 import { describe, keyString } from '../../../api/object.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
 import { firstLines } from '../../../api/text.ts';
+import { fallbackVersion, isAppliedVersion } from '../../../api/version.ts';
 import { testObjects } from '../../../apply/preview/dryRun.ts';
 import { OwnershipConflict } from '../../../apply/cluster/errors.ts';
 import { refuseOwned } from '../../../apply/live/ownership.ts';
@@ -17,7 +22,6 @@ import { policyOf } from '../../../engine/objects/policy.ts';
 const NAMED = 10;
 const ONLY_OBJECTS = 'data is not judged';
 
-/** Once a new render is applied, asks the API server whether the last healthy one could replace it (docs/reference/applying.md, "The state of a rollout"). */
 export async function testRollback(
   run: ReleaseRun,
   current: CurrentRender,
@@ -25,8 +29,8 @@ export async function testRollback(
 ): Promise<Pick<StatusPatch, 'rollbackReady'>> {
   const { spec, status = {} } = run.release;
   const { renderRef } = current.rendered;
-  const to = status.lastHealthy?.renderRef;
-  const isNew = applied?.by === 'Sync' && status.lastSuccessful?.renderRef !== renderRef;
+  const to = fallbackVersion(status)?.renderRef;
+  const isNew = applied?.by === 'Sync' && !isAppliedVersion(status, renderRef);
   if (!isNew || !policyOf({ spec }).rollsBack || to === undefined || to === renderRef) return {};
   try {
     return { rollbackReady: await dryRunOf(run, current, to) };

@@ -1,3 +1,7 @@
+// Keeps a Release from going on by the status of another one that may be out of date.
+//
+// Example: the controller was down while the pods of `db` began to crash. After its start, the status of `db` still says Ready. So `shop`,
+// which depends on `db`, waits until `db` has been reconciled once.
 import type { SyncStrategy } from '../../../api/annotations.ts';
 import { storeKey } from '../../../api/object.ts';
 import { readWaveStrategy } from '../../../engine/waves/clusterWave.ts';
@@ -18,7 +22,7 @@ const SINCE: Readonly<Record<StaleReason, string>> = {
   contradicted: 'one of its objects became unhealthy',
 };
 
-/** The last of them, which is likely to be the last in the queue, too. */
+/** The last such Release that this one needs. It is likely to be the last in the queue too, so waiting for it saves reconciles. */
 export function uncheckedBefore({ services, release }: ReleaseRun): Unchecked | undefined {
   const { stale, clusterWaves } = services;
   if (!stale.hasStaleStatuses) return undefined;

@@ -1,10 +1,18 @@
-// After a restore, the record says that the hooks of a chart have passed, but what they had made may be gone
-// (docs/operation/backup.md, "What hooks had made").
+// After a Release is restored from a backup, checks whether the results of its Helm hooks are back too, and lists the missing ones in
+// `status.afterRestore` (docs/operation/backup.md, "What hooks had made"). The check runs in each reconcile until it clears that field.
+//
+// Example: a post-install Job has written a CA bundle into a webhook configuration. The backup lacks that object, so Convoy creates it
+// from the render, without the bundle. The restored status says that the Job has passed, so it does not run. This check lists the webhook,
+// and the Release reports HooksNeeded until a user requests a sync.
 import pMap from 'p-map';
 import { MAX_UNMADE } from '../../../api/limits.ts';
 import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../../api/object.ts';
-import { CONCURRENCY } from '../../../apply/cluster/cluster.ts';
+import type { HookStatus, Release, ReleaseStatus } from '../../../api/release.ts';
+import { appliedVersion, isAppliedVersion } from '../../../api/version.ts';
+import { CONCURRENCY, type TargetCluster } from '../../../apply/cluster/cluster.ts';
 import { readLive } from '../../../apply/live/ownership.ts';
+import type { RolloutContext } from './context.ts';
+import type { CurrentRender } from '../../run/run.ts';
 import {
   isUnfilled,
   isWebhookConfiguration,
@@ -12,72 +20,101 @@ import {
   syncHooksOf,
 } from '../../../engine/hooks/afterRestore.ts';
 import { isWork } from '../../../engine/hooks/chartHook.ts';
-import { objectsOfPlan } from '../../../engine/plan/plan.ts';
+import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
 import { APPLIED } from '../../../engine/status/syncRequests.ts';
+import { CLEAR, KEEP } from '../../../engine/status/update.ts';
 import { isForbidden, unless } from '../../../kube/transport/errors.ts';
-import type { RolloutContext } from './rollout.ts';
-import type { StepResult, StatusPatch } from '../outcome/statusPatch.ts';
+import type { Ending, StatusPatch } from '../outcome/statusPatch.ts';
 import { NOTHING_LACKS_YET } from '../../../engine/status/arrival.ts';
 
-/** Hooks are not watched, and a user or an operator may bring back what is lacking (ms). */
-const AGAIN_MS = 10_000;
+/** The controller does not watch the objects of hooks, so it polls to notice that a user or an operator has brought one back (ms). */
+const POLL_MS = 10_000;
 
-/** Looks for it until the version is applied and nothing is lacking. */
-export async function afterRestore(
-  { run, current, attempt }: RolloutContext,
+type Missing = NonNullable<ReleaseStatus['afterRestore']>;
+
+export async function checkRestoredHooks(
+  { run, current, attempt, hooks }: RolloutContext,
   done: StatusPatch,
-): Promise<StepResult<'afterRestore'>> {
+): Promise<Required<Pick<StatusPatch, 'afterRestore'>> & Ending> {
   const { services, release } = run;
-  const { afterRestore: before, lastSuccessful, chart } = release.status ?? {};
-  if (before === undefined || current.next !== undefined) return {};
-  // No hook brings these back, so a request for them alone says to go on without them.
-  if (
-    done.requestResult === APPLIED &&
-    attempt?.request !== undefined &&
-    Object.keys(before).join() === 'ofInstall'
-  )
-    return { afterRestore: undefined };
-  const those = async (
-    keys: readonly ObjectKey[],
-    test: (live?: KubeObject) => boolean,
-  ): Promise<string[]> => {
-    const ifSo = (key: ObjectKey): Promise<string[] | undefined> =>
-      readLive(services.target, key)
-        .then((live) => (test(live) ? [describe(key)] : []))
-        .catch(unless(isForbidden));
-    const found = await pMap(keys, ifSo, { concurrency: CONCURRENCY });
-    return found.flatMap((one) => one ?? []).slice(0, MAX_UNMADE);
-  };
-  const hooks = syncHooksOf(release, current.plan);
-  const persistent = persistentAmong(hooks);
-  const objects = objectsOfPlan(current.plan).map(({ key }) => key);
-  const own = new Set([...persistent, ...objects].map(keyString));
-  // The hooks of another version run anyway.
-  const isSkipped = current.rendered.renderRef === lastSuccessful?.renderRef;
-  const runs = done.hooks?.hooks.filter(({ object }) => object !== undefined) ?? [];
-  // What is lacking is known only when the hooks have ended. Until then, a sync request that replaces them needs the list.
-  if (runs.some(({ state }) => state === 'Pending' || state === 'Running')) return {};
-  const lastRunMs = Math.max(
-    ...[lastSuccessful?.at, ...runs.map((one) => one.startedAt)].map((at) => Date.parse(at ?? '') || 0),
-  );
-  const mayFill = isSkipped && hooks.some(({ object }) => isWork(keyOf(object)));
-  const [missing, unfilled, ofInstall] = await Promise.all([
-    those(isSkipped ? persistent : [], (live) => live === undefined),
-    those(
-      mayFill ? objects.filter(isWebhookConfiguration) : [],
-      (live) =>
-        live !== undefined &&
-        Date.parse(live.metadata.creationTimestamp ?? '') > lastRunMs &&
-        isUnfilled(live),
-    ),
-    those(
-      (chart?.madeByInstall ?? []).filter((key) => !own.has(keyString(key))),
-      (live) => live === undefined,
-    ),
-  ]);
-  const lacking = Object.entries({ missing, unfilled, ofInstall }).filter(([, some]) => some.length > 0);
+  const before = release.status?.afterRestore;
+  const isStrandedVersion = current.next !== undefined;
+  if (before === undefined || isStrandedVersion) return { afterRestore: KEEP };
+
+  // No sync brings back what only the first install creates. If nothing else is missing, a request means "go on without them".
+  const hasAppliedRequest = done.requestResult === APPLIED && attempt?.request !== undefined;
+  if (hasAppliedRequest && Object.keys(before).join() === 'ofInstall') return { afterRestore: CLEAR };
+
+  // Running hooks may be creating what is missing. Until they end, a sync request that replaces them needs the lists.
+  const chartHooks = hooks.record.hooks.filter(({ object }) => object !== undefined);
+  if (chartHooks.some(({ state }) => state === 'Pending' || state === 'Running'))
+    return { afterRestore: KEEP };
+
+  const missing = await findMissing(services.target, release, current, chartHooks);
   const isApplied = done.applied !== undefined && done.stop === undefined;
-  if (lacking.length === 0 && isApplied) return { afterRestore: undefined };
-  const found = lacking.length === 0 ? NOTHING_LACKS_YET : Object.fromEntries(lacking);
-  return { afterRestore: found, requeueAt: services.now().getTime() + AGAIN_MS };
+  if (missing === undefined && isApplied) return { afterRestore: CLEAR };
+  // The rest of the apply may still create a webhook configuration without its CA bundle.
+  return { afterRestore: missing ?? NOTHING_LACKS_YET, requeueAt: services.now().getTime() + POLL_MS };
+}
+
+/** @returns undefined if nothing is missing */
+async function findMissing(
+  target: TargetCluster,
+  release: Release,
+  { plan, rendered }: CurrentRender,
+  chartHooks: readonly HookStatus[],
+): Promise<Missing | undefined> {
+  // A new version runs its hooks anyway. Only the version from the backup skips them, because they have passed before.
+  const skipsHooks = isAppliedVersion(release.status, rendered.renderRef);
+  const [missing, unfilled, ofInstall] = await Promise.all([
+    skipsHooks ? describeMatching(target, persistentAmong(syncHooksOf(release, plan)), isAbsent) : [],
+    skipsHooks ? webhooksWithoutCaBundle(target, release, plan, chartHooks) : [],
+    describeMatching(target, onlyOfInstall(release, plan), isAbsent),
+  ]);
+  const lists = Object.entries({ missing, unfilled, ofInstall }).filter(([, names]) => names.length > 0);
+  return lists.length === 0 ? undefined : Object.fromEntries(lists);
+}
+
+function isAbsent(live: KubeObject | undefined): boolean {
+  return live === undefined;
+}
+
+/** The webhook configurations that were created after the hooks last ran, and lack their CA bundle. */
+async function webhooksWithoutCaBundle(
+  target: TargetCluster,
+  release: Release,
+  plan: Plan,
+  chartHooks: readonly HookStatus[],
+): Promise<string[]> {
+  // Only a hook that runs, such as a Job, could have written the bundle.
+  if (!syncHooksOf(release, plan).some(({ object }) => isWork(keyOf(object)))) return [];
+  const runTimes = [appliedVersion(release.status)?.at, ...chartHooks.map(({ startedAt }) => startedAt)];
+  const hooksLastRanMs = Math.max(...runTimes.map((time) => Date.parse(time ?? '') || 0));
+  const lacksBundle = (live: KubeObject | undefined): boolean =>
+    live !== undefined &&
+    Date.parse(live.metadata.creationTimestamp ?? '') > hooksLastRanMs &&
+    isUnfilled(live);
+  const keys = objectsOfPlan(plan).map(({ key }) => key);
+  return await describeMatching(target, keys.filter(isWebhookConfiguration), lacksBundle);
+}
+
+/** The objects that a hook of the first install has created, and that the present render does not have. */
+function onlyOfInstall(release: Release, plan: Plan): ObjectKey[] {
+  const objects = objectsOfPlan(plan).map(({ key }) => key);
+  const inRender = new Set([...persistentAmong(syncHooksOf(release, plan)), ...objects].map(keyString));
+  return (release.status?.chart?.madeByInstall ?? []).filter((key) => !inRender.has(keyString(key)));
+}
+
+/** Reads the objects, and describes those that match. It skips an object that the Release may not read. */
+async function describeMatching(
+  target: TargetCluster,
+  keys: readonly ObjectKey[],
+  matches: (live: KubeObject | undefined) => boolean,
+): Promise<string[]> {
+  const describeIfMatching = (key: ObjectKey): Promise<string | undefined> =>
+    readLive(target, key)
+      .then((live) => (matches(live) ? describe(key) : undefined))
+      .catch(unless(isForbidden));
+  const descriptions = await pMap(keys, describeIfMatching, { concurrency: CONCURRENCY });
+  return descriptions.filter((description) => description !== undefined).slice(0, MAX_UNMADE);
 }

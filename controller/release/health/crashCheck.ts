@@ -1,3 +1,8 @@
+// Runs the crash check of a baking version: it lists the pods of its workloads, and stores the result. engine/rollout/baking.ts says when a
+// check is due, and which pods count (docs/reference/rollout.md, "Pods that crash later").
+//
+// Example: v2 has passed, and its deadline has come. Its Deployment looks healthy, but the pods have restarted three times. The check marks
+// the Deployment as Degraded for the rest of this reconcile, so the rollout fails and is rolled back.
 import { isDeepStrictEqual } from 'node:util';
 import pMap from 'p-map';
 import { describe, keyString, type KubeObject } from '../../../api/object.ts';
@@ -31,11 +36,8 @@ export function workloadsOf(plan: Plan): PlannedObject[] {
   return objectsOfPlan(plan).filter(({ object }) => keepsPodsRunning(object));
 }
 
-/**
- * Looks at the pods of a version if that is due (docs/reference/rollout.md, "Pods that crash later"), and stores what follows for `lastHealthy`.
- * @returns the run with that status, and the render with its crashing workloads, which are Degraded for the rest of the reconcile
- */
-export async function judgePods(
+/** @returns the run with the stored result, and the render with its crashing workloads */
+export async function checkForCrashes(
   given: ReleaseRun,
   current: CurrentRender,
 ): Promise<{ run: ReleaseRun; current: CurrentRender }> {
@@ -49,12 +51,14 @@ export async function judgePods(
   const isWanted = check.renderRef === renderRef;
   const plan = isWanted ? current.plan : await storedPlan(given, check.renderRef);
   const crashing = await crashingWorkloads(given, plan, check);
+
   const { status = {} } = stored.release;
   if (crashing.size > 0) await stored.write(afterFailure(status, check));
   else if (check.isLast) await stored.write(afterPass(status));
   const run = { ...given, release: stored.release };
   if (crashing.size === 0) return { run, current };
   if (isWanted) return { run, current: { ...current, crashing } };
+  // The version that crashes is already being replaced, so it only stops being the fallback.
   const message = `pods of render ${check.renderRef} keep crashing, so no rollback returns to it`;
   report(services, release, { type: 'Warning', reason: 'PodsCrashing', action: 'RollOut', message });
   return { run, current };
@@ -77,14 +81,16 @@ async function crashingWorkloads(
 ): Promise<Map<string, ObjectHealth>> {
   const { services, release } = run;
   const unreadable: string[] = [];
-  let earlier: Promise<Plan | undefined> | undefined;
-  const isChanged = async ({ key, object }: PlannedObject): Promise<boolean> => {
-    const before = check.previous && (await (earlier ??= storedPlan(run, check.previous.renderRef)));
+  let previousPlan: Promise<Plan | undefined> | undefined;
+  const hasNewTemplate = async ({ key, object }: PlannedObject): Promise<boolean> => {
+    if (check.previous === undefined) return true;
+    previousPlan ??= storedPlan(run, check.previous.renderRef);
+    const before = await previousPlan;
     const old: KubeObject | undefined =
       before && workloadsOf(before).find((one) => keyString(one.key) === keyString(key))?.object;
     return old === undefined || !isDeepStrictEqual(templateOf(old), templateOf(object));
   };
-  const judge = async (workload: PlannedObject): Promise<[string, ObjectHealth][]> => {
+  const crashesOf = async (workload: PlannedObject): Promise<[string, ObjectHealth][]> => {
     const { pods = [] } =
       (await podsOf(services.target.client, workload.key).catch((error: unknown) => {
         if (isForbidden(error)) unreadable.push(describe(workload.key));
@@ -94,14 +100,14 @@ async function crashingWorkloads(
     const now = services.now().getTime();
     // The earlier render is only read if a pod crashes.
     if (crashingPods(pods, check, { isChanged: true, now }).length === 0) return [];
-    const [worst] = podGroups(crashingPods(pods, check, { isChanged: await isChanged(workload), now }), {
+    const [worst] = podGroups(crashingPods(pods, check, { isChanged: await hasNewTemplate(workload), now }), {
       now,
     });
     if (worst === undefined) return [];
     const message = oneLine(`its pods keep crashing: ${podGroupText(worst)}`);
     return [[keyString(workload.key), { state: 'Degraded', message, since: check.dueAt }]];
   };
-  const found = await pMap(plan === undefined ? [] : workloadsOf(plan), judge, { concurrency: AT_ONCE });
+  const found = await pMap(plan === undefined ? [] : workloadsOf(plan), crashesOf, { concurrency: AT_ONCE });
   if (unreadable.length > 0 && check.isLast) {
     const message = `whether the pods of ${unreadable[0] ?? ''} keep crashing is not known: allow the ServiceAccount of the Release to list pods`;
     report(services, release, { type: 'Warning', reason: 'PodsNotChecked', action: 'RollOut', message });

@@ -1,4 +1,7 @@
 // Tells a set whether a Release that is not ready is crashing or only starting (docs/reference/sets.md, "Rollouts").
+//
+// Example: the new pods of a member cannot pull their image. Its Deployment only says Progressing. So the controller reads the pods, and
+// names the Deployment in `status.crashing`. The set can then stop its rollout without waiting for the deadline.
 import { describe, type ObjectKey } from '../../../api/object.ts';
 import { podsOf } from '../../../apply/live/pods.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
@@ -12,8 +15,9 @@ import type { HookStatus } from '../../../api/release.ts';
 import { hookKey } from '../../../engine/hooks/chartHook.ts';
 import { hasPods } from '../../../kube/find.ts';
 
-/** No watch reports on pods, so they are read at a pace that slows down from the first to the second (ms). */
-const [FIRST_MS, SLOWEST_MS] = [5_000, 30_000];
+/** No watch reports on pods, so they are polled: every 5 seconds at first, and every 30 seconds in the end (ms). */
+const FIRST_MS = 5_000;
+const SLOWEST_MS = 30_000;
 const MAX_WORKLOADS = 5;
 
 export async function findCrashing(
@@ -38,7 +42,7 @@ export async function findCrashing(
   if (unhealthy.length === 0) return {};
   const now = services.now().getTime();
   const { rollout } = stored.release.status ?? {};
-  // Right after an apply, a workload still calls the pods of the version before its new ones.
+  // Right after an apply, the status of a workload still names the pods of the previous version as its newest. So the first read waits.
   const appliedAt = rollout?.renderRef === current.rendered.renderRef ? Date.parse(rollout.startedAt) : 0;
   const since = Math.max(appliedAt, Math.min(...unhealthy.map((one) => one.since)));
   if (now < since + FIRST_MS) return { requeueAt: since + FIRST_MS };

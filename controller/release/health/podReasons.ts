@@ -1,3 +1,6 @@
+// Explains why the pods of a render fail. The controller does that when the rollout fails, because a rollback deletes those pods.
+//
+// Example: the message of the rollout gets the line "Deployment web in shop", with the state of its worst pods and the end of their log.
 import pMap from 'p-map';
 import { describe, storeKey } from '../../../api/object.ts';
 import { podGroupsOf } from '../../../apply/live/pods.ts';
@@ -15,10 +18,7 @@ import type { KubeClient } from '../../../kube/client.ts';
 const MAX_OBJECTS = 5;
 const MAX_MESSAGE_LENGTH = 200;
 
-/**
- * Explains why pods of the render fail. Called when its rollout fails, because a rollback deletes the pods.
- * @returns a line for each object whose pods fail
- */
+/** @returns a line for each object whose pods fail */
 export async function podReasons(run: ReleaseRun, current: CurrentRender): Promise<string[]> {
   const { services, release, redaction } = run;
   // Pods of earlier versions have the values that the Secrets had then.

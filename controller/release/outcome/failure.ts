@@ -1,3 +1,7 @@
+// Says what the status and the notifications get if a reconcile ends with an error that no step expects.
+//
+// Example: a bug throws a TypeError while a user waits with `release sync --wait`. Ready gets the reason UnexpectedError, and the sync
+// request gets that as its result, so that the command ends.
 import { SYNC } from '../../../api/annotations.ts';
 import { UNEXPECTED_ERROR } from '../../../api/conditions.ts';
 import type { Release, ReleaseStatus } from '../../../api/release.ts';

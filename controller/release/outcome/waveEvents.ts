@@ -1,6 +1,7 @@
 import { storeKey } from '../../../api/object.ts';
 import type { Release, ReleaseStatus, WaveProgress } from '../../../api/release.ts';
 import { count } from '../../../api/text.ts';
+import { wantedVersion } from '../../../api/version.ts';
 import { waveProgress } from '../../../engine/waves/health.ts';
 import type { Services } from '../../run/services.ts';
 import type { StoppedAt } from '../../waves/applyWaves.ts';
@@ -12,7 +13,7 @@ export function announceWaves(
   status: ReleaseStatus,
   stoppedAt: StoppedAt | undefined,
 ): void {
-  const render = status.lastAttempted?.renderRef;
+  const render = wantedVersion(status)?.renderRef;
   const before = new Map(waveProgress(release.status ?? {}).map((wave) => [wave.number, wave]));
   const after = waveProgress(status);
   for (const [index, { number: wave, resources, startedAt, completedAt }] of after.entries()) {
@@ -40,6 +41,6 @@ function appliedBefore(
 
 /** True if the status already says that a wave of the render has failed. */
 function hadFailed({ status }: Release, render: string | undefined): boolean {
-  const { renderRef, failure } = status?.lastAttempted ?? {};
+  const { renderRef, failure } = wantedVersion(status) ?? {};
   return renderRef === render && failure?.stage === 'Wave';
 }

@@ -1,10 +1,22 @@
+// Lists the objects of a render in the inventory before they are applied, and answers from the inventory how much of a render is applied.
+//
+// Example: v2 adds a Service, and the controller is killed right after it has created it. The inventory has its entry already, only without a
+// UID. So if v3 has no such Service, the prune still finds it.
 import pMap from 'p-map';
 import { DEFAULT_DELETE_ORDER, DEFAULT_SYNC_STRATEGY, EXISTED_BEFORE } from '../../../api/annotations.ts';
 import { formatDuration } from '../../../api/duration.ts';
 import type { InventoryEntry } from '../../../api/inventory.ts';
-import { describe, isNamespace, keyString, type ObjectKey, versionOf } from '../../../api/object.ts';
+import {
+  describe,
+  isNamespace,
+  keyString,
+  type KubeObject,
+  type ObjectKey,
+  versionOf,
+} from '../../../api/object.ts';
 import { isOwnedBy } from '../../../api/ownership.ts';
 import type { Release } from '../../../api/release.ts';
+import { fallbackVersion, isAppliedVersion } from '../../../api/version.ts';
 import { CONCURRENCY } from '../../../apply/cluster/cluster.ts';
 import type { Inventory } from '../../../apply/stored/inventory.ts';
 import { markExistedBefore } from '../../../apply/delete/marks.ts';
@@ -21,8 +33,8 @@ import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { keptBy } from '../../../engine/objects/helmAnnotations.ts';
 
 /**
- * Lists every object of the render in the inventory and writes it. This happens before the first apply, so that a controller that is
- * killed never loses track of an object. It also restores an inventory that a user has edited or deleted.
+ * Lists every object of the render, and writes the inventory. That also restores an inventory that a user has edited or deleted.
+ * @param isAhead the objects are created ahead of the waves, for a hook
  */
 export async function listObjects(
   run: ReleaseRun,
@@ -31,7 +43,7 @@ export async function listObjects(
 ): Promise<void> {
   const { plan, rendered, inventory, store } = current;
   inventory.confirmAdoptions(run.release.status, rendered.renderRef);
-  const adopted = await existingData(run, current);
+  const adopted = await inspectExistingData(run, current);
   inventory.keep(rendered.skipped);
   listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
   for (const key of adopted) inventory.adopted(key);
@@ -109,45 +121,60 @@ export async function existingNamespaces(
 }
 
 /**
- * Finds the objects with data that a later version is about to adopt. The answer to their apply would say so too, but is lost if the
- * reconcile is interrupted. One that cannot be read counts as existing, until an apply creates it.
- *
- * In any version, it marks the claims and volumes that were made by hand. After their apply, they would look like the Release's own.
+ * Reads the objects with data that the Release has not applied yet. After their apply, they would look like its own.
+ * @returns those that a later version is about to adopt, which a rollback must not delete
  */
-async function existingData(
-  { services, stored: { release }, signal }: ReleaseRun,
-  { plan, inventory, purpose }: CurrentRender,
-): Promise<ObjectKey[]> {
-  const { lastHealthy, attempt } = release.status ?? {};
-  const isLater = lastHealthy !== undefined && attempt !== undefined && purpose !== 'Rollback';
-  const isFresh = ({ key }: PlannedObject): boolean =>
-    isLater && mayHoldData(key) && !isNamespace(key) && inventory.get(key) === undefined;
+async function inspectExistingData(run: ReleaseRun, current: CurrentRender): Promise<ObjectKey[]> {
+  const {
+    services,
+    stored: { release },
+    signal,
+  } = run;
+  const { plan, inventory, purpose } = current;
+  const isLaterVersion =
+    fallbackVersion(release.status) !== undefined &&
+    release.status?.attempt !== undefined &&
+    purpose !== 'Rollback';
+  const mayBeAdopted = ({ key }: PlannedObject): boolean =>
+    isLaterVersion && mayHoldData(key) && !isNamespace(key) && inventory.get(key) === undefined;
   const mayBeUnmanaged = ({ key, updatePolicy }: PlannedObject): boolean =>
     (isClaim(key) || isVolume(key)) && updatePolicy !== 'Once' && inventory.get(key)?.uid === undefined;
-  const ifExisting = async (planned: PlannedObject): Promise<ObjectKey[]> => {
-    const { key } = planned;
-    // A Release that may not read a claim cannot delete it either.
-    const isIgnored = mayBeUnmanaged(planned) ? isForbidden : (error: unknown) => error instanceof KubeError;
-    const live = await readLive(services.target, key).catch((error: unknown) => {
-      if (!isIgnored(error)) throw error;
-      return 'unknown' as const;
+
+  const inspect = async (planned: PlannedObject): Promise<ObjectKey[]> => {
+    // The mark of a claim must not be skipped after a passing error. But a Release that may not read a claim cannot delete it either.
+    const isTolerated = mayBeUnmanaged(planned)
+      ? isForbidden
+      : (error: unknown) => error instanceof KubeError;
+    const live = await readLive(services.target, planned.key).catch((error: unknown) => {
+      if (!isTolerated(error)) throw error;
+      return 'unreadable' as const;
     });
-    if (typeof live === 'object' && mayBeUnmanaged(planned) && needsMark(live)) {
-      await markExistedBefore(services.target, live);
-      const message = `${describe(key)} existed before, so Convoy never deletes it – to allow that, remove its annotation ${EXISTED_BEFORE}`;
-      report(services, release, { type: 'Normal', reason: 'Adopted', action: 'Apply', message });
-    }
-    return isFresh(planned) && live !== undefined && (live === 'unknown' || isFromBefore(live, release))
-      ? [key]
-      : [];
+    if (live === undefined) return [];
+    // An unreadable object counts as existing, until an apply creates it.
+    if (live === 'unreadable') return mayBeAdopted(planned) ? [planned.key] : [];
+    if (mayBeUnmanaged(planned) && needsMark(live)) await markAsUnmanaged(run, planned.key, live);
+    return mayBeAdopted(planned) && isFromBefore(live, release) ? [planned.key] : [];
   };
-  const unknown = objectsOfPlan(plan).filter((planned) => isFresh(planned) || mayBeUnmanaged(planned));
-  return (await pMap(unknown, ifExisting, { concurrency: CONCURRENCY, signal })).flat();
+  const candidates = objectsOfPlan(plan).filter(
+    (planned) => mayBeAdopted(planned) || mayBeUnmanaged(planned),
+  );
+  return (await pMap(candidates, inspect, { concurrency: CONCURRENCY, signal })).flat();
+}
+
+/** Marks a claim or volume that a user has made by hand, so that no Release ever deletes it. */
+async function markAsUnmanaged(
+  { services, stored }: ReleaseRun,
+  key: ObjectKey,
+  live: KubeObject,
+): Promise<void> {
+  await markExistedBefore(services.target, live);
+  const message = `${describe(key)} existed before, so Convoy never deletes it – to allow that, remove its annotation ${EXISTED_BEFORE}`;
+  report(services, stored.release, { type: 'Normal', reason: 'Adopted', action: 'Apply', message });
 }
 
 /** Whether all objects of the render were applied, and nothing else since. */
 export function isWhollyApplied({ status }: Release, current: CurrentRender): boolean {
-  return status?.lastSuccessful?.renderRef === current.rendered.renderRef && !isReplaced(current);
+  return isAppliedVersion(status, current.rendered.renderRef) && !isReplaced(current);
 }
 
 /** The objects that the render has applied. None if another render has followed it, although some may not be pruned. */
@@ -160,6 +187,7 @@ export function appliedObjects(release: Release, current: CurrentRender): readon
   );
 }
 
+/** Whether a later render has listed one of its objects since. */
 function isReplaced({ plan, rendered: { renderRef }, inventory }: CurrentRender): boolean {
   return objectsOfPlan(plan).some(({ key }) => (inventory.get(key)?.renderRef ?? renderRef) !== renderRef);
 }

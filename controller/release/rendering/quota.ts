@@ -1,3 +1,7 @@
+// Deletes old stored renders if a quota refuses another Secret (docs/operation/controller.md, "Renders").
+//
+// Example: a namespace allows 10 Secrets, and all are taken. To store v8, the controller deletes the render of v3, which only the history
+// names. It never deletes the running version or the fallback, unless a user forces the sync.
 import type { Release } from '../../../api/release.ts';
 import { rendersByWorth } from '../../../engine/rollout/renders.ts';
 import type { ReconcileError } from '../../base/reconcileError.ts';
@@ -5,8 +9,6 @@ import type { PreparedRender } from '../../render/rendered.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { exceedsSecretQuota, withinQuota } from '../../store/quota.ts';
-
-// Stored versions give way if a quota refuses a Secret (docs/operation/controller.md, "Renders").
 
 /** Stores a render, in place of older ones if a quota is full. @throws RenderTooLarge, or errors of the store */
 export async function storeRender(

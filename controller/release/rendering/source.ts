@@ -1,3 +1,7 @@
+// Fetches the source of a Release through the caches of the controller, with its remote bases and chart dependencies.
+//
+// Example: Git is down, but the controller has fetched the branch before. The result has that content, and the outage as `problem`. So the
+// reconcile still corrects drift, and then reports the outage.
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';

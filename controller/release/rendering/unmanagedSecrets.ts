@@ -1,4 +1,7 @@
-// Going back leaves a Secret alone that somebody has made since (docs/reference/applying.md, "Secrets that were made by hand").
+// Going back leaves a Secret alone that a user has made since (docs/reference/applying.md, "Secrets that were made by hand").
+//
+// Example: v1 had the Secret `db`, and v2 has pruned it. A user then creates `db` by hand, with a new password. A pin to v1 would overwrite
+// that password, so its plan leaves the Secret out, and the status says so.
 import pMap from 'p-map';
 import { describe, keyString } from '../../../api/object.ts';
 import { CONCURRENCY } from '../../../apply/cluster/cluster.ts';

@@ -3,6 +3,7 @@
 // sync, a pin and a rollback never come here.
 import type { Release } from '../../../api/release.ts';
 import { RENDER_SECRET_TYPE, RenderUnreadable } from '../../../api/storedRender.ts';
+import { appliedVersion, fallbackVersion } from '../../../api/version.ts';
 import { policyOf } from '../../../engine/objects/policy.ts';
 import { adviceOnRights, isAccessDenied } from '../../../kube/refusal.ts';
 import { ApiError, isRetryable, KubeError } from '../../../kube/transport/errors.ts';
@@ -17,10 +18,10 @@ import { quotaAdvice, storeRender, withoutWayBack } from './quota.ts';
 /** @throws ReconcileError if the store refuses a render, or has lost the one that a rollback would need */
 export async function storeWithWayBack(run: ReleaseRun, { rendered }: CurrentRender): Promise<void> {
   const { services, release } = run;
-  const { lastSuccessful } = release.status ?? {};
-  if (!services.renders.hasStore || rendered.renderRef === lastSuccessful?.renderRef) return;
+  const applied = appliedVersion(release.status);
+  if (!services.renders.hasStore || rendered.renderRef === applied?.renderRef) return;
   // The running version may have been forced while the store refused it.
-  const unstored = lastSuccessful && services.renders.unstored(release, lastSuccessful.renderRef);
+  const unstored = applied && services.renders.unstored(release, applied.renderRef);
   if (unstored !== undefined) await storeOrThrow(run, unstored);
   await requireWayBack(run);
   await storeOrThrow(run, rendered);
@@ -45,11 +46,12 @@ export async function storeOrThrow(
  */
 async function requireWayBack(run: ReleaseRun): Promise<void> {
   const { services, release, signal } = run;
-  const { lastHealthy, lastSuccessful } = release.status ?? {};
-  if (!policyOf(release).rollsBack || lastHealthy === undefined) return;
-  if (lastHealthy.renderRef !== lastSuccessful?.renderRef) return;
+  const fallback = fallbackVersion(release.status);
+  const applied = appliedVersion(release.status);
+  if (!policyOf(release).rollsBack || fallback === undefined) return;
+  if (fallback.renderRef !== applied?.renderRef) return;
   try {
-    await services.renders.load(services.target, release, lastHealthy.renderRef);
+    await services.renders.load(services.target, release, fallback.renderRef);
   } catch (error) {
     signal.throwIfAborted();
     throw errorFor(run, error);

@@ -1,3 +1,7 @@
+// Copies the emergency edits that are allowed now from their annotation into the status, and announces their start and end.
+//
+// Example: a user runs `release allow-drift`, which waits until the status names the edit. The rest of the reconcile and `release diff` go
+// by the status, so the user can edit the object safely from then on.
 import { allowanceId, parseAllowances } from '../../../api/allowedDrift.ts';
 import { ALLOWED_DRIFT } from '../../../api/annotations.ts';
 import { keyString } from '../../../api/object.ts';
@@ -14,10 +18,6 @@ import { report } from '../../run/report.ts';
 import type { StoredRelease } from '../../run/run.ts';
 import type { Services } from '../../run/services.ts';
 
-/**
- * Stores which emergency edits are allowed now. The rest of the reconcile, and `release diff`, go by the status; so an edit is safe
- * as soon as the status names it.
- */
 export async function takeAllowances(services: Services, stored: StoredRelease): Promise<void> {
   const { release } = stored;
   const { allowedDrift: before = [], ...status } = release.status ?? {};
@@ -61,9 +61,9 @@ function announce(
         `edits of ${fieldsText(one)} stay until ${one.until}: ${excuseText(one)}`,
       );
     if (one.endsSoon !== true || was?.endsSoon === true) continue;
-    const notifications = endingNotification(release, one);
-    say('Warning', notifications.event, notifications.details.join(' '));
-    services.notifier.send(release, [notifications]);
+    const notification = endingNotification(release, one);
+    say('Warning', notification.event, notification.details.join(' '));
+    services.notifier.send(release, [notification]);
   }
   const fieldsOf = (one: AllowedDrift): string => [keyString(one), ...one.paths].join();
   for (const one of before.filter((was) => !after.some((is) => fieldsOf(is) === fieldsOf(was))))

@@ -1,4 +1,7 @@
 // A sync request that names a revision is only taken if the source has it (docs/reference/rollout.md, "Manual mode").
+//
+// Example: a user reviews the commit abc123, and approves it with `--revision abc123`. A colleague has pushed def456 meanwhile, and the
+// controller has fetched it. The request is refused, so that nobody deploys a commit that they have not seen.
 import type { SyncRequest } from '../../../api/syncRequest.ts';
 import { withoutControls } from '../../../api/text.ts';
 import { commitFactsOf, commitText, namesRevision } from '../../../engine/source/revisions.ts';

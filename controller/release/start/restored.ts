@@ -1,9 +1,16 @@
+// Lets a Release continue from the records that were stored under its name, although its UID is new or its status is gone
+// (docs/operation/backup.md, "What Convoy remembers"). The records are its renders, and its inventory with the checkpoint of the status. An
+// inventory is stored in *shards*, which are named after the UID of their Release.
+//
+// Example: Velero restores a Release and its inventory into a new cluster. The Release gets a new UID, and has no status. It moves the
+// renders and the entries of the old inventory to its own UID, and rebuilds its status from the checkpoint. So its install hooks do not run.
 import { FINALIZER, RELEASE_LABEL, ROLLBACK_PIN, SET_LABEL } from '../../../api/annotations.ts';
 import { RESOURCES } from '../../../api/group.ts';
 import type { ReleaseInventory } from '../../../api/inventory.ts';
 import { storeKey } from '../../../api/object.ts';
 import { labelledOwner, labelsOf, labelValue } from '../../../api/ownership.ts';
 import type { Release, ReleaseStatus } from '../../../api/release.ts';
+import { appliedVersion } from '../../../api/version.ts';
 import { entryKey, uidOfShard } from '../../../apply/stored/inventory.ts';
 import { entriesOf } from '../../../apply/stored/inventoryShards.ts';
 import { defined, omit } from '../../../engine/objects/value.ts';
@@ -24,14 +31,11 @@ import { isRestoredByVelero } from '../../../engine/objects/installed.ts';
 import { hasBegun } from '../../../engine/status/arrival.ts';
 import { homeOfCheckpoint, migratedStatus, refuseNewer } from '../../../engine/migrate/migrate.ts';
 
-// A Release continues from the records of its name, although its UID is new or its status is gone
-// (docs/operation/backup.md, "What Convoy remembers").
-
 export function isRestored({ inventories }: Pick<Services, 'inventories'>, release: Release): boolean {
   const shards = inventories.labelled(labelsOf(storeKey(release)));
   return (
     isRestoredByVelero(release) ||
-    shards.some(({ uid, isRestored: is }) => is && uid !== release.metadata.uid)
+    shards.some((shard) => shard.isRestored && shard.uid !== release.metadata.uid)
   );
 }
 
@@ -40,18 +44,21 @@ export function isGenerated(release: Release): boolean {
   return labelledOwner(release) !== '' || release.metadata.labels?.[SET_LABEL] !== undefined;
 }
 
-/** Whether the Release also takes records that still name a deleted owner. One that a user has written again must not prune by them. */
+/**
+ * Whether the Release may also take shards that still name a deleted Release as their owner. A Release that a user has written again by hand
+ * may not, because it would prune the objects of its namesake.
+ */
 export function mayInherit(release: Release): boolean {
   return release.status === undefined && (isCopy(release) || isGenerated(release));
 }
 
-/** An export has the finalizer, and a manifest does not. */
+/** Whether the Release was made from an export or a backup. Those have the finalizer, and a manifest does not. */
 function isCopy({ metadata }: Release): boolean {
   return metadata.finalizers?.includes(FINALIZER) === true;
 }
 
 /**
- * Gives a Release the renders, the inventory, the pin and the status that were stored for its name. The old inventory is removed last, so
+ * Gives a Release the renders, the inventory, the pin and the status that were stored for its name. The old shards are removed last, so
  * that an interruption loses nothing.
  * @returns the Release as it is now
  */
@@ -60,32 +67,55 @@ export async function adoptRestored(services: Services, read: Release): Promise<
   const late = lateShard(services, read);
   const given = await withLateShard(services, read, late);
   if (late !== undefined) return given;
+
   const shards = await shardsFor(services, given);
-  const earlier = shards.filter(({ metadata }) => uidOfShard(metadata.name) !== given.metadata.uid);
-  const isOpen = knowsNoVersion(given.status) || (earlier.length > 0 && !hasBegun(given.status));
-  const checkpoint = isOpen
-    ? latestCheckpoint(earlier.length > 0 && !knowsNoVersion(given.status) ? earlier : shards)
-    : undefined;
-  for (const [uid = '', own] of Map.groupBy(earlier, ({ metadata }) => uidOfShard(metadata.name))) {
-    await moveRenders(services, { ...given, status: checkpoint?.status ?? given.status ?? {} }, uid);
-    const store = new InventoryStore(services.home.client, given, services.inventories);
+  const ofEarlierUids = shards.filter(({ metadata }) => uidOfShard(metadata.name) !== given.metadata.uid);
+  const checkpoint = checkpointToUse(given, shards, ofEarlierUids);
+  await moveRecords(services, given, ofEarlierUids, checkpoint);
+
+  let release: Release;
+  if (checkpoint === undefined) {
+    release = await withArrival(services, given, ofEarlierUids.some(isOwnerless));
+  } else if (ofEarlierUids.length === 0) {
+    // The Release is the same, and has only lost its status.
+    release = await withStatus(services, given, checkpoint.status);
+  } else {
+    // A copy has its pin and its suspension in its own spec.
+    const held = isCopy(given) ? given : await withHolds(services, given, checkpoint);
+    release = await withStatus(services, held, asArrived(held, checkpoint));
+  }
+
+  for (const { metadata } of ofEarlierUids)
+    await removeOwn(services.home.client, RESOURCES.ReleaseInventory, metadata);
+  return release;
+}
+
+/** A checkpoint replaces the status only if the Release has changed nothing on its target yet. */
+function checkpointToUse(
+  { status }: Release,
+  all: readonly ReleaseInventory[],
+  ofEarlierUids: readonly ReleaseInventory[],
+): Checkpoint | undefined {
+  if (knowsNoVersion(status)) return latestCheckpoint(all);
+  // The Release has a render that still waits, and the restore has brought the old shards meanwhile.
+  return hasBegun(status) ? undefined : latestCheckpoint(ofEarlierUids);
+}
+
+/** Moves the renders and the entries of the inventory from earlier UIDs to the present one. */
+async function moveRecords(
+  services: Services,
+  release: Release,
+  shards: readonly ReleaseInventory[],
+  checkpoint: Checkpoint | undefined,
+): Promise<void> {
+  for (const [uid = '', ofUid] of Map.groupBy(shards, ({ metadata }) => uidOfShard(metadata.name))) {
+    await moveRenders(services, { ...release, status: checkpoint?.status ?? release.status ?? {} }, uid);
+    const store = new InventoryStore(services.home.client, release, services.inventories);
     const inventory = await store.read();
-    for (const entry of entriesOf(own.map(({ spec }) => spec)))
+    for (const entry of entriesOf(ofUid.map(({ spec }) => spec)))
       if (inventory.get(entryKey(entry)) === undefined) inventory.set(entry);
     await store.write(inventory, services.now().getTime(), checkpoint && JSON.stringify(checkpoint));
   }
-  let release = given;
-  if (checkpoint !== undefined) {
-    if (earlier.length > 0 && !isCopy(given)) release = await withHolds(services, release, checkpoint);
-    release = await withStatus(
-      services,
-      release,
-      earlier.length > 0 ? asArrived(release, checkpoint) : checkpoint.status,
-    );
-  } else release = await withArrival(services, release, earlier.some(isOwnerless));
-  for (const { metadata } of earlier)
-    await removeOwn(services.home.client, RESOURCES.ReleaseInventory, metadata);
-  return release;
 }
 
 /** The UID of restored records that have come after the Release has applied something. Using them would undo that, or prune by them. */
@@ -95,10 +125,11 @@ function lateShard({ inventories }: Services, release: Release): string | undefi
   const isTakingOver =
     status?.arrival?.state === 'Checkpoint' || !shards.some(({ uid }) => uid === metadata.uid);
   if (isTakingOver || !hasBegun(status)) return undefined;
-  return shards.flatMap(({ uid, isRestored: is }) => (is && uid !== metadata.uid ? uid : [])).sort()[0];
+  const restored = shards.filter((shard) => shard.isRestored && shard.uid !== metadata.uid);
+  return restored.map(({ uid }) => uid).sort()[0];
 }
 
-/** Warns once of each. */
+/** Records such shards in the status, and warns of them once. */
 async function withLateShard(
   services: Services,
   release: Release,
@@ -143,7 +174,7 @@ async function withArrival(services: Services, release: Release, hasRecords: boo
   return stored.release;
 }
 
-/** Its own shards, and those that it takes over. A Release that has lost nothing costs no request. */
+/** The shards of the Release, and those that it takes over. A Release that has lost nothing costs no request. */
 async function shardsFor({ home, inventories }: Services, release: Release): Promise<ReleaseInventory[]> {
   const { namespace = '', name, uid: own } = release.metadata;
   const isLost = knowsNoVersion(release.status);
@@ -166,7 +197,7 @@ function isOwnerless({ metadata }: ReleaseInventory): boolean {
 }
 
 function latestCheckpoint(shards: readonly ReleaseInventory[]): Checkpoint | undefined {
-  const timeOf = ({ status }: Checkpoint): number => Date.parse(status.lastSuccessful?.at ?? '') || 0;
+  const timeOf = ({ status }: Checkpoint): number => Date.parse(appliedVersion(status)?.at ?? '') || 0;
   const all = shards.flatMap(({ spec }) => readCheckpoint(spec.checkpoint ?? '') ?? []);
   for (const { status } of all) refuseNewer(status, 'its checkpoint');
   return all.sort((a, b) => timeOf(b) - timeOf(a))[0];

@@ -1,3 +1,7 @@
+// Gives a restored Release the outputs of helm and the renders that are stored under its earlier UID.
+//
+// Secrets move one by one, so that a quota needs room for only one more. Renders in a registry are copied, since the old cluster may still
+// use them.
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { OUTPUT_SECRET_TYPE, type PackedRender, RenderUnreadable } from '../../../api/storedRender.ts';
@@ -9,10 +13,6 @@ import { withinQuota } from '../../store/quota.ts';
 import type { RenderStore } from '../../store/renderStore.ts';
 import { clearRenders, SecretStore } from '../../store/secrets.ts';
 
-/**
- * Gives a Release the outputs and the renders that are stored under its earlier UID. Secrets move one by one, so that a quota needs room
- * for only one more. Renders in a registry are copied, since the old cluster may still use them.
- */
 export async function moveRenders(services: Services, release: Release, uid: string): Promise<void> {
   const { home, renders, outputs } = services;
   const old: RenderOwner = { metadata: { ...release.metadata, uid } };

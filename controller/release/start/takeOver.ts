@@ -1,3 +1,7 @@
+// Lets the installed controller and commands with `--local` take turns on one Release.
+//
+// Example: a user installs a Release with `apply --local`, which adds no finalizers, because nothing would remove them later. Then Convoy is
+// installed. Its controller adds the finalizers to the Release and to its records, and continues from the same status.
 import pMap from 'p-map';
 import { FINALIZER } from '../../../api/annotations.ts';
 import { RESOURCES } from '../../../api/group.ts';
@@ -15,11 +19,11 @@ const CONCURRENCY = 4;
 
 /** Continues a Release after a command with `--local`, or in one. @returns it as it is now */
 export async function takeOver(services: Services, release: Release): Promise<Release> {
-  return await withoutGap(services, await withFinalizers(services, release));
+  return await withRestartedDeadline(services, await withFinalizers(services, release));
 }
 
 /** No wave was applied since the last command, so a rollout with waves left gets its whole time again. */
-async function withoutGap(services: Services, release: Release): Promise<Release> {
+async function withRestartedDeadline(services: Services, release: Release): Promise<Release> {
   const { status = {} } = release;
   const { local, attempt, rollout } = status;
   const isContinued = local !== undefined && local.at !== services.command?.startedAt;

@@ -1,12 +1,16 @@
-// The step of a sync that tests the render before any of its objects is changed.
+// The step of a sync that tests the render before any of its objects is changed, and stores it for later rollbacks.
+//
+// Example: v2 has a Deployment with a misspelled field. The API server rejects it in the dry run, so the sync stops, and v1 keeps running
+// untouched. Once a version has passed this step, its attempt says so, and later reconciles skip the dry run.
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release, Attempt, JobRecord } from '../../../api/release.ts';
+import type { RolloutContext } from '../health/context.ts';
 import { conditionOf } from '../../../engine/status/conditions.ts';
+import { orClear, valueIn } from '../../../engine/status/update.ts';
 import { within } from '../../../runtime/time/clock.ts';
 import type { ReconcileError } from '../../base/reconcileError.ts';
 import { toReconcileError } from '../../base/toReconcileError.ts';
 import { testBeforeHooks, testRender } from '../applying/dryRun.ts';
-import type { RolloutContext } from '../health/rollout.ts';
 import { createNamespace, wantedNamespace } from '../../../apply/object/targetNamespace.ts';
 import { recordTakeover } from '../applying/versionZero.ts';
 import { storeWithWayBack } from '../rendering/wayBack.ts';
@@ -16,43 +20,52 @@ import { skipsChecks } from '../../../engine/rollout/renders.ts';
 /** A dry run that takes longer is reported in the status (ms). */
 const LONG_TEST_MS = 1_000;
 
-/** Creates the target Namespace, asks the API server whether it would accept the render, and stores the render. */
-export async function dryRun(context: RolloutContext, found: Prepared): Promise<Preparation> {
+export async function dryRun(context: RolloutContext, prepared: Prepared): Promise<Preparation> {
   const { services, release, signal } = context.run;
-  const { attempt } = found;
-  const isAtRest =
-    attempt === undefined && conditionOf(release.status?.conditions, 'Ready')?.status === 'True';
-  const made = !isAtRest && (await createNamespace(services.target, release, { dryRun: false, signal }));
-  const { isTested, jobs } = await sendDryRun(context, attempt, () => storeAttempt(context, found)).catch(
-    (error: unknown) => {
-      throw made === 'unknown' ? withUnknownNamespace(toReconcileError(error), release) : error;
-    },
-  );
-  return { ...(jobs.length > 0 && { jobs }), ...(isTested && { attempt: asTested(attempt) }) };
+  const attempt = valueIn(prepared.attempt);
+  // The dry run needs the target Namespace. A ready Release with nothing to apply saves that request.
+  const isIdle = attempt === undefined && conditionOf(release.status?.conditions, 'Ready')?.status === 'True';
+  const namespace = isIdle
+    ? undefined
+    : await createNamespace(services.target, release, { dryRun: false, signal });
+
+  const { isTested, jobs } = await testAndStore(context, attempt, () =>
+    storeAttempt(context, prepared),
+  ).catch((error: unknown) => {
+    throw namespace === 'unknown' ? withUnknownNamespace(toReconcileError(error), release) : error;
+  });
+  return { ...(jobs.length > 0 && { jobs }), ...(isTested && { attempt: orClear(asTested(attempt)) }) };
 }
 
-/** @returns `isTested`: false if the dry run is repeated after the hooks; `jobs`: see recordTakeover */
-async function sendDryRun(
+/**
+ * @param showProgress writes to the status that the dry run is under way
+ * @returns `isTested`: false if the dry run has to be repeated after the hooks; `jobs`: see recordTakeover
+ */
+async function testAndStore(
   { run, current, hooks }: RolloutContext,
   attempt: Attempt | undefined,
-  store: () => Promise<void>,
+  showProgress: () => Promise<void>,
 ): Promise<{ isTested: boolean; jobs: JobRecord[] }> {
-  let foreign: KubeObject[] | undefined;
-  const options = {
-    isForced: attempt !== undefined && (attempt.request?.force === true || skipsChecks(run.release.spec.pin)),
-    isSkipped: attempt?.dryRunPassed !== false,
-    onForeign: (tested: KubeObject[]) => void (foreign = tested),
-  };
+  const isForced =
+    attempt !== undefined && (attempt.request?.force === true || skipsChecks(run.release.spec.pin));
+  const isSkipped = attempt === undefined || attempt.dryRunPassed;
+  let takenOver: KubeObject[] | undefined;
+  const options = { isForced, isSkipped, onForeign: (tested: KubeObject[]) => void (takenOver = tested) };
+
   const testing = hooks.mayPrepare
     ? testBeforeHooks(run, current, options)
     : testRender(run, current, options).then(() => true);
-  if (!(await within(testing, LONG_TEST_MS)))
-    for (const end of await Promise.allSettled([testing, store()]))
-      if (end.status === 'rejected') throw end.reason;
+  const isSlow = !(await within(testing, LONG_TEST_MS));
+  if (isSlow) {
+    // Both must end before an error is thrown, or the write would race with that of the error.
+    const ends = await Promise.allSettled([testing, showProgress()]);
+    for (const end of ends) if (end.status === 'rejected') throw end.reason;
+  }
   const isTested = await testing;
-  if (options.isSkipped) return { isTested, jobs: [] };
-  const needsWayBack = current.purpose === 'Sync' && !options.isForced;
-  const jobs = await recordTakeover(run, current, { tested: foreign, needsWayBack });
+  if (isSkipped) return { isTested, jobs: [] };
+
+  const needsWayBack = current.purpose === 'Sync' && !isForced;
+  const jobs = await recordTakeover(run, current, { tested: takenOver, needsWayBack });
   if (needsWayBack) await storeWithWayBack(run, current);
   return { isTested, jobs };
 }

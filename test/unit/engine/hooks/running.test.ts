@@ -25,7 +25,7 @@ test.each([
 });
 
 const sync = { renderRef: 'two', startedAt: START, specDigest: 'hooks' };
-const wanted = { ...sync, request: 'r', lastSuccessful: 'one', isUnpinned: false };
+const wanted = { ...sync, request: 'r', appliedRef: 'one', isUnpinned: false };
 const record = { sync, hooks: [running('preSync')] };
 
 test('A request joins the sync of its render and hooks, and then asks for no other', () => {

@@ -21,14 +21,14 @@ const NOW = '2026-01-01T00:00:00.000Z';
 const SYNC: HookSync = { renderRef: RENDER, startedAt: NOW };
 
 describe('A new sync', () => {
-  const wanted = { renderRef: RENDER, request: undefined, lastSuccessful: RENDER, isUnpinned: false };
+  const wanted = { renderRef: RENDER, request: undefined, appliedRef: RENDER, isUnpinned: false };
   test.each([
     ['does not start for drift of a render without hooks', undefined, {}, false],
-    ['starts for the first render', undefined, { lastSuccessful: undefined }, true],
-    ['starts for a different render', undefined, { lastSuccessful: OTHER }, true],
+    ['starts for the first render', undefined, { appliedRef: undefined }, true],
+    ['starts for a different render', undefined, { appliedRef: OTHER }, true],
     ['starts for a sync request', undefined, { request: 'one' }, true],
     ['does not start for drift of a render with hooks', SYNC, {}, false],
-    ['does not start for a render that is still being applied', SYNC, { lastSuccessful: OTHER }, false],
+    ['does not start for a render that is still being applied', SYNC, { appliedRef: OTHER }, false],
     ['starts for a different render than that of the last sync', { ...SYNC, renderRef: OTHER }, {}, true],
     ['starts for a request after the last sync', SYNC, { request: 'one' }, true],
     [

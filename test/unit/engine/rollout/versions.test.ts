@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { hasVersionPassed } from '../../../../api/version.ts';
 import {
   goodVersionBefore,
   goodVersionBehindFailure,
@@ -23,7 +24,8 @@ const rolledBack = {
     },
   ],
 };
-const listOf = (lastSuccessful: object) => versionsOf({ status: { ...rolledBack, lastSuccessful } } as never);
+const running = (lastSuccessful: object) => ({ status: { ...rolledBack, lastSuccessful } }) as never;
+const listOf = (lastSuccessful: object) => versionsOf(running(lastSuccessful));
 
 test('A version that was rolled back and is tried again is the newest, and the way back is the one before', () => {
   const versions = listOf({ ...bad, at: minute(4) });
@@ -33,7 +35,7 @@ test('A version that was rolled back and is tried again is the newest, and the w
     '2 RolledBack',
     '1 Applied',
   ]);
-  expect(goodVersionBefore(versions, 0)?.number).toBe(1);
+  expect(goodVersionBefore(running({ ...bad, at: minute(4) }), 0)?.number).toBe(1);
 });
 
 test('Until then, the restored version is the newest', () => {
@@ -68,4 +70,16 @@ test.each([
   ['was taken back', { ...rolledBack, lastAttempted: bad, rollout: { state: 'RolledBack' } }, 1],
 ])('If the last version %s, a rollback leaves only a good one alone', (_, status, number) => {
   expect(goodVersionBehindFailure({ spec: {}, status } as never)).toBe(number);
+});
+
+test('A version that has never passed is no way back, even if it was restored before it failed', () => {
+  const failed = { outcome: 'Failed', message: 'not healthy', after: 1 };
+  const status = {
+    history: [{ ...bad, number: 1, appliedAt: minute(1), unproven: true }],
+    unfinished: [
+      { ...bad, ...failed, startedAt: minute(3) },
+      { renderRef: 'other', ...failed, startedAt: minute(2), next: { ...bad, at: minute(3) } },
+    ],
+  };
+  expect(hasVersionPassed({ spec: {}, status } as never, 'bad')).toBe(false);
 });

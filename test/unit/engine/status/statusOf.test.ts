@@ -7,6 +7,7 @@ import type { Progress } from '../../../../engine/status/progress.ts';
 import { healthOfRender } from '../../../../engine/status/renderHealth.ts';
 import { statusOf } from '../../../../engine/status/statusOf.ts';
 import type { Stop } from '../../../../engine/status/stop.ts';
+import { CLEAR } from '../../../../engine/status/update.ts';
 
 const FIRST = new Date('2026-05-01T10:00:00Z');
 const LATER = new Date('2026-05-01T10:05:00Z');
@@ -127,7 +128,7 @@ describe('A rollback', () => {
   it('makes the last healthy render the last successful one, without an entry in the history', () => {
     const history = [{ number: 2, ...RENDER, appliedAt: '2026-05-01T09:00:00Z' }];
     const applied = { render: OTHER, by: 'Rollback', plan: EMPTY } as const;
-    const status = after({ history, waves: [] }, { applied, waves: undefined, rolloutFailure: 'why' }, LATER);
+    const status = after({ history, waves: [] }, { applied, waves: CLEAR, rolloutFailure: 'why' }, LATER);
     expect(status).toMatchObject({
       lastSuccessful: { ...OTHER, at: '2026-05-01T10:05:00Z' },
       history,
@@ -150,7 +151,7 @@ describe('A rollback', () => {
   it('sets the condition RolloutSucceeded, which stays when there is no rollout any more', () => {
     const { renderRef } = RENDER;
     const rollout = { state: 'RolledBack', renderRef, startedAt: FIRST.getTime(), message: 'late' } as const;
-    const status = after(after(undefined, { rollout }), { rollout: undefined }, LATER);
+    const status = after(after(undefined, { rollout }), { rollout: CLEAR }, LATER);
     expect(status.rollout).toBeUndefined();
     expect(status.conditions).toEqual([
       expect.objectContaining({

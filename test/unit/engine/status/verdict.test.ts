@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
+import { isLastPassed, lastPassed } from '../../../../api/version.ts';
 import { notStableYet } from '../../../../engine/health/assessment.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
-import { isProven, lastPassed } from '../../../../engine/health/passed.ts';
 import { checkpointOf } from '../../../../engine/status/checkpoint.ts';
 import { migratedStatus } from '../../../../engine/migrate/migrate.ts';
 import { healthOfRender } from '../../../../engine/status/renderHealth.ts';
 import { statusOf } from '../../../../engine/status/statusOf.ts';
-import { goingOn, statusFor, strandedLines } from '../../../../engine/status/stranded.ts';
+import { activeStranded, strandOrResume, strandedLines } from '../../../../engine/status/stranded.ts';
 import { judgeGate } from '../../../../engine/waves/gate.ts';
 
 const AT = '2026-05-01T10:00:00Z';
@@ -41,13 +41,13 @@ describe('With healthAssessment.wait: false', () => {
 
   it('lastHealthy is each render, but only the healthy one has passed', () => {
     expect(status.lastHealthy?.renderRef).toBe('b');
-    expect(isProven(releaseOf(status, UNWAITED), 'b')).toBe(false);
+    expect(isLastPassed(releaseOf(status, UNWAITED), 'b')).toBe(false);
     expect(lastPassed(releaseOf(status, UNWAITED))?.renderRef).toBe('a');
     expect(status.conditions?.find(({ type }) => type === 'Ready')?.status).toBe('False');
   });
 
   it('a version passes when it becomes healthy later', () => {
-    expect(isProven(releaseOf(applied(status, 'b', true, UNWAITED), UNWAITED), 'b')).toBe(true);
+    expect(isLastPassed(releaseOf(applied(status, 'b', true, UNWAITED), UNWAITED), 'b')).toBe(true);
   });
 
   it.each(['b', 'c'])('removing the setting with version %s makes the crashing one no way back', (next) => {
@@ -80,16 +80,16 @@ describe('If another version is wanted', () => {
     ['is replaced by a pin', UNDECIDED, { pin: { renderRef: 'c' } }, false],
   ])('a version that %s goes on or not', (_, status, spec, goesOn) => {
     for (const wanted of ['c', undefined]) {
-      const after = statusFor(releaseOf(status, spec), wanted);
-      expect(goingOn(releaseOf(after, spec)) !== undefined).toBe(goesOn);
+      const after = strandOrResume(releaseOf(status, spec), wanted);
+      expect(activeStranded(releaseOf(after, spec)) !== undefined).toBe(goesOn);
       expect(after.stranded?.hooks ?? after.hooks).toEqual([TEST]);
     }
   });
 
-  const stranded = { ...statusFor(releaseOf(UNDECIDED), 'c'), lastAttempted: record('c') };
+  const stranded = { ...strandOrResume(releaseOf(UNDECIDED), 'c'), lastAttempted: record('c') };
 
   it.each([{}, { pin: { renderRef: 'b' } }])('it still owes its test after a return with %j', (spec) => {
-    const after = statusFor(releaseOf(stranded, spec), 'b');
+    const after = strandOrResume(releaseOf(stranded, spec), 'b');
     expect(after).toMatchObject(OF_B);
     expect(after.stranded).toBeUndefined();
   });
@@ -103,7 +103,7 @@ describe('If another version is wanted', () => {
       hookSync: { renderRef: 'c' },
       hooks: [{ phase: 'preSync', state: 'Failed', startedAt: AT }],
     };
-    expect(statusFor(releaseOf({ ...stranded, ...ofC }), 'b')).toMatchObject(ofC);
+    expect(strandOrResume(releaseOf({ ...stranded, ...ofC }), 'b')).toMatchObject(ofC);
   });
 
   it('Ready names the setting if its test waits for health', () => {
@@ -131,8 +131,8 @@ describe('A status of format 7', () => {
   it.each(['Source', 'Render'])('leaves a version between two waves after a failure at %s', (stage) => {
     const status = afterUpgrade({ ...HALF, lastAttempted: { ...record('b'), failure: { stage } } });
     for (const wanted of ['c', undefined])
-      expect(goingOn(releaseOf(statusFor(releaseOf(status), wanted)))).toBeUndefined();
-    expect(statusFor(releaseOf(status), 'b')).toMatchObject({ attempt: HALF.attempt, ...OF_B });
+      expect(activeStranded(releaseOf(strandOrResume(releaseOf(status), wanted)))).toBeUndefined();
+    expect(strandOrResume(releaseOf(status), 'b')).toMatchObject({ attempt: HALF.attempt, ...OF_B });
   });
 
   it.each([
@@ -143,7 +143,7 @@ describe('A status of format 7', () => {
   ])('with a stranded version that is %s and the policy %s goes on: %s', (state, stranded, goesOn) => {
     const spec = { failurePolicy: { rollback: 'OnReleaseFailure', stranded } };
     const status = afterUpgrade({ ...UNDECIDED, stranded: { ...id('b'), state, since: AT } }, spec);
-    expect(goingOn(releaseOf(status, spec))?.hooks).toEqual(goesOn ? [TEST] : undefined);
+    expect(activeStranded(releaseOf(status, spec))?.hooks).toEqual(goesOn ? [TEST] : undefined);
   });
 
   it('rolls nothing back for a test that had failed without ending the rollout', () => {
