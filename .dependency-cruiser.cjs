@@ -16,6 +16,7 @@ const program = (name) => ({
   from: { path: `^${name}/` },
   to: { path: '^(controller|webhook|dashboard|plugin|tools|test)/', pathNot: `^${name}/` },
 });
+const KUBERNETES_CLIENT = 'node_modules/@kubernetes/client-node/';
 
 module.exports = {
   forbidden: [
@@ -28,7 +29,7 @@ module.exports = {
       comment: 'of the contract, kube/ knows what a Kubernetes object is',
       severity: 'error',
       from: { path: '^kube/' },
-      to: { path: '^api/', pathNot: '^api/object\\.ts$' },
+      to: { path: '^api/', pathNot: '^api/(object|wire)\\.ts$' },
     },
     library('source', ['api', 'engine', 'runtime', 'kube']),
     library('apply', ['api', 'engine', 'runtime', 'kube']),
@@ -47,15 +48,32 @@ module.exports = {
     },
     {
       name: 'shipped',
-      comment: 'what ships imports only the shippedPackages of package.json',
+      comment: 'what ships imports only the shippedPackages of package.json, and the types of Kubernetes',
       severity: 'error',
       from: {
         path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|dashboard|plugin)/',
       },
       to: {
         dependencyTypes: ['npm-dev', 'npm-no-pkg', 'npm-unknown'],
-        pathNot: `node_modules/(${require('./package.json').shippedPackages.join('|')})/`,
+        pathNot: [
+          `node_modules/(${require('./package.json').shippedPackages.join('|')})/`,
+          KUBERNETES_CLIENT,
+        ],
       },
+    },
+    {
+      name: 'kubernetes-types-only',
+      comment: 'nothing of the Kubernetes client is bundled',
+      severity: 'error',
+      from: {},
+      to: { path: KUBERNETES_CLIENT, dependencyTypesNot: ['type-only'] },
+    },
+    {
+      name: 'kubernetes-types-from-wire',
+      comment: 'the types of Kubernetes are only reached through api/wire.ts',
+      severity: 'error',
+      from: { pathNot: '^api/wire\\.ts$' },
+      to: { path: KUBERNETES_CLIENT },
     },
     {
       name: 'pure',

@@ -8,6 +8,7 @@ const CLEAN = {
   'engine/a.ts':
     "import { createHash } from 'node:crypto';\nexport { a } from '../api/a.ts';\nexport { createHash };\n",
   'api/object.ts': 'export const object = 1;\n',
+  'api/wire.ts': "export type * from '@kubernetes/client-node/dist/gen/models/all.js';\n",
   'kube/a.ts': "export { object } from '../api/object.ts';\nexport { Pool } from 'undici';\n",
   'apply/a.ts': "export { a } from '../engine/a.ts';\nexport { Pool } from '../kube/a.ts';\n",
   'client/a.ts': "export { a } from '../apply/a.ts';\n",
@@ -43,6 +44,8 @@ const PLANTED: Readonly<Record<string, readonly [rule: string, text: string]>> =
   'engine/file.ts': ['pure', "export { readFile } from 'node:fs/promises';\n"],
   'api/env.ts': ['pure', "export { env } from 'node:process';\n"],
   'kube/dev.ts': ['shipped', "export { test } from 'vitest';\n"],
+  'kube/value.ts': ['kubernetes-types-only', "export { KubeConfig } from '@kubernetes/client-node';\n"],
+  'kube/model.ts': ['kubernetes-types-from-wire', "export type { V1Pod } from '@kubernetes/client-node';\n"],
   'kube/nowhere.ts': ['resolvable', "export { a } from './nothing.ts';\n"],
   'test/one.ts': ['no-cycles', "export { own } from './own.ts';\nexport const one = 1;\n"],
 };
