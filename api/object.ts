@@ -1,27 +1,7 @@
-/** The metadata fields that Convoy reads or writes. */
-export interface ObjectMeta {
-  name: string;
-  namespace?: string;
-  generateName?: string;
-  uid?: string;
-  resourceVersion?: string;
-  generation?: number;
-  labels?: Record<string, string>;
-  annotations?: Record<string, string>;
-  finalizers?: string[];
-  ownerReferences?: OwnerReference[];
-  creationTimestamp?: string;
-  deletionTimestamp?: string;
-  managedFields?: { manager?: string }[];
-}
+import type { V1ObjectMeta, Wire } from './wire.ts';
 
-export interface OwnerReference {
-  apiVersion: string;
-  kind: string;
+export interface ObjectMeta extends Wire<V1ObjectMeta> {
   name: string;
-  uid: string;
-  controller?: boolean;
-  blockOwnerDeletion?: boolean;
 }
 
 /** Any Kubernetes object as plain JSON. */

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from './annotations.ts';
 import { DEFAULTS } from './limits.ts';
-import type { KubeObject, ObjectMeta, OwnerReference } from './object.ts';
+import type { KubeObject, ObjectMeta } from './object.ts';
 import type { Release } from './release.ts';
+import type { V1OwnerReference, Wire } from './wire.ts';
 
 const MAX_LABEL = 63;
 const HASH_DIGITS = 8;
@@ -33,7 +34,11 @@ export function commandLeaseOf({ metadata }: { metadata: ObjectMeta }): { namesp
 }
 
 /** An owner whose deletion deletes the object, too. */
-export function ownedBy({ apiVersion, kind, metadata: { name, uid = '' } }: KubeObject): OwnerReference {
+export function ownedBy({
+  apiVersion,
+  kind,
+  metadata: { name, uid = '' },
+}: KubeObject): Wire<V1OwnerReference> {
   return { apiVersion, kind, name, uid, controller: true };
 }
 

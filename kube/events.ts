@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { keyOf, keyString, type KubeObject } from '../api/object.ts';
+import type { EventsV1EventSeries, Wire } from '../api/wire.ts';
 import type { KubeClient } from './client.ts';
 import { Budget } from '../runtime/queue/budget.ts';
 import { builtIn } from './resource.ts';
@@ -63,7 +64,7 @@ function eventBody(input: EventInput, reporter: Reporter, at: Date, unique: stri
 }
 
 /** Patch that turns an Event into a series or updates its count. */
-function seriesPatch(count: number, last: Date): { series: { count: number; lastObservedTime: string } } {
+function seriesPatch(count: number, last: Date): { series: Wire<EventsV1EventSeries> } {
   return { series: { count, lastObservedTime: microTime(last) } };
 }
 

@@ -1,4 +1,5 @@
 import type { KubeObject, ObjectKey } from '../api/object.ts';
+import type { V1LabelSelector, Wire } from '../api/wire.ts';
 import type { GetOptions, KubeClient, ObjectName } from './client.ts';
 import { type ApiResource, builtIn, NamespaceMissing } from './resource.ts';
 import { isNotFound, isUnserved } from './transport/errors.ts';
@@ -78,11 +79,7 @@ export function workloadOf({ group, kind }: ObjectKey): ApiResource | undefined 
   return WORKLOADS[`${group}/${kind}`];
 }
 
-/** metav1.LabelSelector. */
-export interface LabelSelector {
-  matchLabels?: Record<string, string>;
-  matchExpressions?: { key: string; operator: string; values?: string[] }[];
-}
+export type LabelSelector = Wire<V1LabelSelector>;
 
 const EXPRESSIONS: Readonly<Record<string, (key: string, values: string) => string>> = {
   In: (key, values) => `${key} in (${values})`,

@@ -1,5 +1,6 @@
+import type { V1StatusCause, Wire } from '../api/wire.ts';
 import { messageOf } from '../runtime/web/errors.ts';
-import { ApiError, isForbidden, isInvalid, type StatusCause } from './transport/errors.ts';
+import { ApiError, isForbidden, isInvalid } from './transport/errors.ts';
 
 /**
  * Messages with which API servers of different versions reject a change of an immutable field. There is no
@@ -54,7 +55,7 @@ function isOnlyImmutable(error: ApiError): boolean {
   return found > 0 && found >= (error.details?.causes?.length ?? 0);
 }
 
-function causesOf(causes: StatusCause[] | undefined, message: string): StatusCause[] {
+function causesOf(causes: Wire<V1StatusCause>[] | undefined, message: string): Wire<V1StatusCause>[] {
   return causes === undefined || causes.length === 0 ? [{ message }] : causes;
 }
 

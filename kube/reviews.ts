@@ -1,8 +1,9 @@
 import type { KubeObject } from '../api/object.ts';
+import type { V1SelfSubjectReviewStatus, V1SubjectAccessReviewStatus, Wire } from '../api/wire.ts';
 import type { KubeClient } from './client.ts';
 import { builtIn } from './resource.ts';
 
-type AccessVerdict = Record<'allowed', boolean>;
+type AccessVerdict = Wire<V1SubjectAccessReviewStatus>;
 
 const GROUPS = {
   TokenReview: 'authentication.k8s.io',
@@ -49,5 +50,5 @@ export async function hasRight(
 
 /** The name of the client, as the API server knows it. */
 export async function ownUser(client: Pick<KubeClient, 'create'>): Promise<string | undefined> {
-  return (await review<{ userInfo: { username?: string } }>(client, 'SelfSubjectReview')).userInfo?.username;
+  return (await review<Wire<V1SelfSubjectReviewStatus>>(client, 'SelfSubjectReview')).userInfo?.username;
 }

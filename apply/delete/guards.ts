@@ -2,7 +2,8 @@
 import pMap from 'p-map';
 import { keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { labelledRelease } from '../../api/ownership.ts';
-import { type Selector, selects } from '../../engine/mutations/target.ts';
+import type { V1NetworkPolicySpec, Wire } from '../../api/wire.ts';
+import { selects } from '../../engine/mutations/target.ts';
 import { isNetworkPolicy, NETWORK_POLICY } from '../../engine/prune/guard.ts';
 import type { GuardedPod, ClusterSnapshot } from '../../engine/prune/snapshot.ts';
 import { isOver } from '../../engine/prune/users.ts';
@@ -49,10 +50,7 @@ async function podsOf(
 
 /** Whether a live policy limits who can reach a pod. */
 function guards(policy: KubeObject, pod: KubeObject): boolean {
-  const { podSelector = {}, policyTypes = [] } = policy['spec'] as {
-    podSelector?: Selector;
-    policyTypes?: string[];
-  };
+  const { podSelector = {}, policyTypes = [] } = policy['spec'] as Wire<V1NetworkPolicySpec>;
   return policyTypes.includes('Ingress') && selects(podSelector, pod.metadata.labels ?? {});
 }
 

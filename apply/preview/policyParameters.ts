@@ -1,5 +1,6 @@
 import { groupOf, type KubeObject } from '../../api/object.ts';
-import { type Selector, selects } from '../../engine/mutations/target.ts';
+import type { V1ParamKind, V1ValidatingAdmissionPolicyBindingSpec, Wire } from '../../api/wire.ts';
+import { selects } from '../../engine/mutations/target.ts';
 import { ADMISSION } from '../../engine/plan/existence.ts';
 import type { PlannedObject } from '../../engine/plan/plan.ts';
 import { builtIn } from '../../kube/resource.ts';
@@ -16,10 +17,7 @@ const BINDINGS = builtIn(
 );
 
 interface PolicyOrBinding extends KubeObject {
-  spec: {
-    paramKind?: { apiVersion: string; kind: string };
-    paramRef?: { name?: string; namespace?: string; selector?: Selector };
-  };
+  spec: Wire<V1ValidatingAdmissionPolicyBindingSpec> & { paramKind?: Required<Wire<V1ParamKind>> };
 }
 
 /**

@@ -1,18 +1,16 @@
 import { RESOURCES } from '../../api/group.ts';
+import type { V1TokenReviewStatus, V1UserInfo, Wire } from '../../api/wire.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { isAllowed, review } from '../../kube/reviews.ts';
 
 /** The identity of a caller, as the API server reports it. */
-export interface Caller {
+export interface Caller extends Wire<V1UserInfo> {
   username: string;
-  uid?: string;
-  groups?: string[];
-  extra?: Record<string, string[]>;
 }
 
 /** @returns the owner of a token; undefined if the token is not valid. @throws ApiError, ConnectionError */
 export async function authenticate(client: KubeClient, token: string): Promise<Caller | undefined> {
-  const status = await review<{ authenticated: boolean; user: Caller }>(client, 'TokenReview', { token });
+  const status = await review<Wire<V1TokenReviewStatus> & { user: Caller }>(client, 'TokenReview', { token });
   return status.authenticated === true ? status.user : undefined;
 }
 

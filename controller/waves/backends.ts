@@ -1,11 +1,12 @@
 import { describe, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import type { V1Endpoint, Wire } from '../../api/wire.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ENDPOINT_SLICES } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 
 interface Slice {
-  endpoints?: { conditions?: { ready?: boolean } }[] | null;
+  endpoints?: Wire<V1Endpoint>[] | null;
 }
 
 interface Watched {

@@ -1,4 +1,5 @@
 import { metadataWith, groupKindOf, type KubeObject } from '../../api/object.ts';
+import type { V1CustomResourceDefinitionSpec, Wire } from '../../api/wire.ts';
 import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
@@ -75,7 +76,7 @@ export async function typesReady(
 
 /** Drops the schemas, which are most of the size of a CRD. */
 function withoutSchemas(crd: KubeObject): KubeObject {
-  const { versions = [] } = (crd['spec'] ?? {}) as { versions?: { name: string; served: boolean }[] };
+  const { versions = [] } = (crd['spec'] ?? {}) as Partial<Wire<V1CustomResourceDefinitionSpec>>;
   const spec = {
     ...(crd['spec'] as object),
     versions: versions.map(({ name, served }) => ({ name, served })),

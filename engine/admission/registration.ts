@@ -1,6 +1,7 @@
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { V1MatchCondition, V1MutatingWebhook, Wire } from '../../api/wire.ts';
 
 /** User name of the controller if it is installed with the manifests of this repository. */
 export const CONTROLLER_USER = 'system:serviceaccount:convoy-system:convoy-controller';
@@ -23,10 +24,7 @@ export interface Registration {
   only?: string;
 }
 
-export interface MatchCondition {
-  name: string;
-  expression: string;
-}
+export type MatchCondition = Wire<V1MatchCondition>;
 
 /** Name of the condition that excludes the controller. */
 export const NOT_BY_CONTROLLER = 'not-by-the-controller';
@@ -145,7 +143,7 @@ export function mutatingConfiguration(registration: Registration): KubeObject {
 export const SYNC_WAVE_WEBHOOK = 'sync-wave.convoy.kumodo.io';
 
 export function withoutSyncWave(mutating: KubeObject): KubeObject {
-  const webhooks = mutating['webhooks'] as { name: string }[];
+  const webhooks = mutating['webhooks'] as Wire<V1MutatingWebhook>[];
   return { ...mutating, webhooks: webhooks.filter(({ name }) => name !== SYNC_WAVE_WEBHOOK) };
 }
 

@@ -1,22 +1,18 @@
 import { hash } from 'node:crypto';
 import type { KubeObject } from '../../api/object.ts';
+import type { V1ManagedFieldsEntry, Wire } from '../../api/wire.ts';
 import { listAt, podSpecPath } from '../objects/podSpec.ts';
 import { textAt } from '../objects/pointer.ts';
 import { omit } from '../objects/value.ts';
 import { fieldPaths, type FieldSet, isLeaf, union } from './fieldSet.ts';
 
 /** An entry of an object's managedFields. */
-export interface ManagedFields {
-  manager?: string;
-  operation?: string;
-  apiVersion?: string;
-  subresource?: string;
-  time?: string;
+export interface ManagedFields extends Wire<V1ManagedFieldsEntry> {
   fieldsV1?: FieldSet;
 }
 
 export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
-  return object.metadata.managedFields ?? [];
+  return (object.metadata.managedFields ?? []) as ManagedFields[];
 }
 
 /**

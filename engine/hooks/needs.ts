@@ -1,4 +1,5 @@
 import { groupKindOf, isNamespace, type KubeObject } from '../../api/object.ts';
+import type { V1RoleRef, Wire } from '../../api/wire.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { referencesIn } from '../objects/references.ts';
 import { isDefinition, typesOf } from '../objects/types.ts';
@@ -27,7 +28,7 @@ export function neededByHooks(
     ({ key, object }) => isRoleBinding(key) && subjectsOf(object).some((subject) => named.has(subject)),
   );
   for (const { key, object } of bindings) {
-    const { kind = '', name = '' } = (object['roleRef'] ?? {}) as { kind?: string; name?: string };
+    const { kind = '', name = '' } = (object['roleRef'] ?? {}) as Partial<Wire<V1RoleRef>>;
     named
       .add(idOf(key.kind, key.namespace, key.name))
       .add(idOf(kind, kind === 'Role' ? key.namespace : '', name));

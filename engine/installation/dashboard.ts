@@ -1,6 +1,7 @@
 // Fills the settings of the shared dashboard into its manifests.
 import type { DashboardSettings } from '../../api/dashboard.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { V1PolicyRule, Wire } from '../../api/wire.ts';
 
 export const DASHBOARD_FILES = ['install/dashboard/access.yaml', 'install/dashboard/deployment.yaml'];
 
@@ -16,9 +17,8 @@ export function dashboardArgs(settings: DashboardSettings): string[] {
   }).flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`));
 }
 
-interface Rule {
+interface Rule extends Wire<V1PolicyRule> {
   resources: string[];
-  resourceNames?: string[];
 }
 
 /**

@@ -4,6 +4,7 @@ import { mutatingConfiguration, validatingConfiguration } from '../admission/reg
 import { PUSH_NAME, PUSH_PORT } from '../source/pushes.ts';
 import { defined } from '../objects/value.ts';
 import { DASHBOARD_NAME, type DashboardSettings } from '../../api/dashboard.ts';
+import type { V1ContainerPort, V1PolicyRule, V1RoleRef, Wire } from '../../api/wire.ts';
 import { DASHBOARD_FILES, dashboardArgs, withDashboardRights } from './dashboard.ts';
 
 /** The files of manifests/ that belong to an installation, parsed, by path, such as `install/roles/roles.yaml`. */
@@ -176,7 +177,7 @@ interface Container {
   image: string;
   imagePullPolicy?: string | undefined;
   args: string[];
-  ports?: { containerPort: number }[];
+  ports?: Wire<V1ContainerPort>[];
   resources?: object | undefined;
 }
 
@@ -254,7 +255,7 @@ function limited(object: KubeObject, namespace: string): KubeObject[] {
     return [withContainer(object, { args: namespacedArgs(containerOf(object), namespace) })];
   if (kind === 'ClusterRole') return limitedRole(object as ClusterRole, suffixed, namespace);
   if (kind !== 'ClusterRoleBinding') return [object];
-  const { roleRef } = object as unknown as { roleRef: { name: string } };
+  const { roleRef } = object as unknown as { roleRef: Wire<V1RoleRef> };
   const name = suffixed(metadata.name);
   return [
     { ...object, metadata: { ...metadata, name }, roleRef: { ...roleRef, name: suffixed(roleRef.name) } },
@@ -262,7 +263,7 @@ function limited(object: KubeObject, namespace: string): KubeObject[] {
 }
 
 interface ClusterRole extends KubeObject {
-  rules: { apiGroups: string[]; resources: string[]; resourceNames?: string[]; verbs: string[] }[];
+  rules: (Wire<V1PolicyRule> & { apiGroups: string[]; resources: string[] })[];
 }
 
 /** Rights on Releases, Fleets and ServiceAccounts become a Role, so that they end at the namespace. */

@@ -1,27 +1,14 @@
 import type { KubeObject } from '../../api/object.ts';
+import type { V1DeploymentSpec, V1DeploymentStatus, V1PodSpec, Wire } from '../../api/wire.ts';
 import { type PodGroup, podGroups, podGroupText } from '../pods/podGroups.ts';
 import type { Pod } from '../pods/podStatus.ts';
 
-/** What `install` and `upgrade` change in the pods of a program. */
-interface PodSpec {
-  containers: { image: string; command?: string[]; args?: string[] }[];
-  imagePullSecrets?: { name: string }[];
-}
+type PodSpec = Wire<V1PodSpec>;
 
 /** A Deployment of Convoy. */
 export interface Program extends KubeObject {
-  spec: {
-    replicas?: number;
-    paused?: boolean;
-    template: { spec: PodSpec };
-  };
-  status?: {
-    observedGeneration?: number;
-    replicas?: number;
-    updatedReplicas?: number;
-    availableReplicas?: number;
-    conditions?: { type: string; status: string; message?: string }[];
-  };
+  spec: Wire<V1DeploymentSpec> & { template: { spec: PodSpec } };
+  status?: Wire<V1DeploymentStatus>;
 }
 
 /** Whether a program of Convoy works. */
@@ -51,7 +38,8 @@ export function isOfVersion({ spec }: Program, pod: Pod): boolean {
   return partsOf(spec.template.spec).every((part) => has.has(part));
 }
 
-function partsOf({ containers = [], imagePullSecrets = [] }: Partial<PodSpec>): string[] {
+/** What `install` and `upgrade` change in the pods of a program. */
+function partsOf({ containers = [], imagePullSecrets = [] }: Partial<PodSpec>): (string | undefined)[] {
   return [
     ...containers.map(({ image, args }) => JSON.stringify([image, args])),
     ...imagePullSecrets.map(({ name }) => name),

@@ -1,18 +1,12 @@
 import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
 import type { Mutation } from '../../api/release.ts';
+import type { V1LabelSelector, V1LabelSelectorRequirement, Wire } from '../../api/wire.ts';
 import { globMatches } from '../objects/patterns.ts';
 
 /** A Kubernetes label selector (metav1.LabelSelector), or the equivalent for annotations. */
-export interface Selector {
-  matchLabels?: Record<string, string>;
-  matchExpressions?: Requirement[];
-}
+export type Selector = Wire<V1LabelSelector>;
 
-interface Requirement {
-  key: string;
-  operator: Operator;
-  values?: string[];
-}
+type Requirement = Wire<V1LabelSelectorRequirement>;
 
 type Operator = 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
 
@@ -24,7 +18,7 @@ const HOLDS: Readonly<Record<Operator, (value: string | undefined, values: reado
   DoesNotExist: (value) => value === undefined,
 };
 
-const NEEDS_VALUES: Readonly<Record<Operator, boolean>> = {
+const NEEDS_VALUES: Readonly<Record<string, boolean>> = {
   In: true,
   NotIn: true,
   Exists: false,
@@ -57,7 +51,8 @@ export function selectorProblems({ matchExpressions = [] }: Selector): string[] 
   });
 }
 
-function isValid({ operator, values = [] }: Requirement): boolean {
+function isValid(requirement: Requirement): requirement is Requirement & { operator: Operator } {
+  const { operator, values = [] } = requirement;
   return NEEDS_VALUES[operator] === values.length > 0;
 }
 

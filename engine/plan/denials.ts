@@ -1,4 +1,5 @@
 import type { KubeObject, ObjectKey } from '../../api/object.ts';
+import type { V1ServiceSpec, Wire } from '../../api/wire.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
 
 // Admission webhooks may look at other objects, and only their words say so (docs/reference/applying.md, "Before anything is applied").
@@ -21,7 +22,7 @@ export function addressesIn(message: string): string[] {
 
 /** Whether this Service has one of them. */
 export function holdsAddress(message: string, { spec = {} }: KubeObject): boolean {
-  const { ports = [], clusterIPs = [] } = spec as { ports?: { nodePort?: number }[]; clusterIPs?: string[] };
+  const { ports = [], clusterIPs = [] } = spec as Wire<V1ServiceSpec>;
   const own = [...ports.map(({ nodePort }) => String(nodePort)), ...clusterIPs];
   return addressesIn(message).some((one) => own.includes(one));
 }

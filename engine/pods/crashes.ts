@@ -30,7 +30,7 @@ export function crashLoopOf({ metadata, status = {} }: Pod, now: number): CrashL
 
 function loopOf(container: ContainerStatus, now: number): CrashLoop | undefined {
   const { state = {}, lastState, restartCount = 0 } = container;
-  const last = state.terminated ?? lastState?.terminated ?? {};
+  const last: Ended = state.terminated ?? lastState?.terminated ?? {};
   if (LOST.has(last.reason)) return undefined;
   if (state.waiting?.reason === 'CrashLoopBackOff')
     return { container, last, crashes: Math.max(2, restartCount + 1) };

@@ -1,41 +1,25 @@
 import type { KubeObject } from '../../api/object.ts';
+import type {
+  V1ContainerStateTerminated,
+  V1ContainerStatus,
+  V1PodCondition,
+  V1PodStatus,
+  Wire,
+} from '../../api/wire.ts';
 
-export interface Ended {
-  exitCode?: number;
-  reason?: string;
-  message?: string;
-  startedAt?: string;
-  finishedAt?: string;
-}
+export type Ended = Partial<Wire<V1ContainerStateTerminated>>;
 
-export interface ContainerStatus {
+export interface ContainerStatus extends Partial<Wire<V1ContainerStatus>> {
   name: string;
-  restartCount?: number;
-  ready?: boolean;
-  state?: {
-    waiting?: { reason?: string; message?: string };
-    running?: { startedAt?: string };
-    terminated?: Ended;
-  };
-  lastState?: { terminated?: Ended };
 }
 
-export interface PodCondition {
-  type: string;
-  status: string;
-  reason?: string;
-  message?: string;
-  lastTransitionTime?: string;
+export type PodCondition = Wire<V1PodCondition>;
+
+interface Containers {
+  initContainerStatuses?: ContainerStatus[];
+  containerStatuses?: ContainerStatus[];
 }
 
-/** The fields of a pod that explain why it is not ready. */
 export interface Pod extends KubeObject {
-  status?: {
-    phase?: string;
-    reason?: string;
-    message?: string;
-    conditions?: PodCondition[];
-    initContainerStatuses?: ContainerStatus[];
-    containerStatuses?: ContainerStatus[];
-  };
+  status?: Omit<Wire<V1PodStatus>, keyof Containers> & Containers;
 }

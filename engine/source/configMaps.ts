@@ -1,14 +1,13 @@
 import { createHash } from 'node:crypto';
 import type { ReleaseSpec } from '../../api/release.ts';
+import type { V1ConfigMap, Wire } from '../../api/wire.ts';
 import { type Fetched, SourceError } from './fetched.ts';
 import { isArchive, type SourceArchive, type SourceFile } from './files.ts';
 import type { DataObject } from './variables.ts';
 
 export type ConfigMapSource = NonNullable<ReleaseSpec['source']['configMap']>;
 
-export interface ConfigMap extends DataObject {
-  binaryData?: Record<string, string>;
-}
+export interface ConfigMap extends DataObject, Pick<Wire<V1ConfigMap>, 'binaryData'> {}
 
 /** Maximum number of ConfigMaps in one source, to detect selectors that match too much. */
 export const MAX_CONFIG_MAPS = 100;

@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
+import type { V1ConfigMap, Wire } from '../../api/wire.ts';
 import { SourceError } from './fetched.ts';
 
 /** An entry of `spec.content.variablesFrom`. */
@@ -14,9 +15,7 @@ export interface FetchedVariables {
 }
 
 /** A ConfigMap or Secret with variables. */
-export interface DataObject extends KubeObject {
-  data?: Record<string, string>;
-}
+export interface DataObject extends KubeObject, Pick<Wire<V1ConfigMap>, 'data'> {}
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 

@@ -1,3 +1,4 @@
+import type { V1StatusDetails, Wire } from '../../api/wire.ts';
 import { codeOf, whyNoResponse } from '../../runtime/web/errors.ts';
 import type { ResponseHeaders } from './transport.ts';
 import { retryAfterMs as pauseMs } from '../../runtime/web/retryAfter.ts';
@@ -10,21 +11,7 @@ export class KubeError extends Error {
   override name = 'KubeError';
 }
 
-/** An entry of metav1.StatusDetails.causes, usually a field and what is wrong with it. */
-export interface StatusCause {
-  reason?: string;
-  message?: string;
-  field?: string;
-}
-
-export interface StatusDetails {
-  name?: string;
-  group?: string;
-  kind?: string;
-  uid?: string;
-  causes?: StatusCause[];
-  retryAfterSeconds?: number;
-}
+export type StatusDetails = Wire<V1StatusDetails>;
 
 export interface ApiErrorInit {
   /** HTTP status code, or metav1.Status.code for an error from a watch. */

@@ -1,14 +1,16 @@
 import type { KubeObject } from '../../api/object.ts';
+import type {
+  RbacV1Subject,
+  V1ResourceRule,
+  V1RoleRef,
+  V1SubjectRulesReviewStatus,
+  Wire,
+} from '../../api/wire.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { review } from '../../kube/reviews.ts';
 
 /** A rule of a Role. */
-export interface Rule {
-  verbs: string[];
-  apiGroups?: string[];
-  resources?: string[];
-  resourceNames?: string[];
-}
+export type Rule = Wire<V1ResourceRule>;
 
 /** Asks the API server what a ServiceAccount may do in its namespace. You need the right to impersonate it. */
 export async function rulesOf(client: KubeClient, namespace: string, account: string): Promise<Rule[]> {
@@ -16,7 +18,7 @@ export async function rulesOf(client: KubeClient, namespace: string, account: st
     user: `system:serviceaccount:${namespace}:${account}`,
     groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'],
   });
-  const status = await review<{ resourceRules: Rule[] }>(its, 'SelfSubjectRulesReview', { namespace });
+  const status = await review<Wire<V1SubjectRulesReviewStatus>>(its, 'SelfSubjectRulesReview', { namespace });
   return status.resourceRules ?? [];
 }
 
@@ -28,8 +30,8 @@ export function missingRights(
 ): string[] {
   const roles = new Set(
     access.flatMap(({ subjects = [], roleRef }) =>
-      (subjects as { name: string }[]).some(({ name }) => name === account)
-        ? [(roleRef as { name: string }).name]
+      (subjects as Wire<RbacV1Subject>[]).some(({ name }) => name === account)
+        ? [(roleRef as Wire<V1RoleRef>).name]
         : [],
     ),
   );

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import type { V1ValidatingWebhookConfiguration, Wire } from '../../api/wire.ts';
 import { isTrusted } from '../install/webhookCheck.ts';
 import { rightsFindings, problemsOf } from './controllerChecks.ts';
 import { type Check, error, UPGRADE } from './finding.ts';
@@ -72,8 +73,8 @@ export const WEBHOOK_CHECKS: Readonly<Record<string, Check>> = {
   'rights of the webhook': (facts) => rightsFindings(facts, facts.webhooks, 'convoy-webhook'),
 };
 
-function policiesOf(configuration: object | undefined): Map<string, string> {
-  const { webhooks = [] } = (configuration ?? {}) as { webhooks?: { name: string; failurePolicy: string }[] };
+function policiesOf(configuration: object | undefined): Map<string, string | undefined> {
+  const { webhooks = [] } = (configuration ?? {}) as Wire<V1ValidatingWebhookConfiguration>;
   return new Map(webhooks.map(({ name, failurePolicy }) => [name, failurePolicy]));
 }
 

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
+import type { V1DeploymentSpec, Wire } from '../../api/wire.ts';
 import { containerOf, installation, withContainer } from '../../engine/installation/installation.ts';
 import { mergedFlags, OF_CONTROLLER } from '../../engine/installation/ownFlags.ts';
 import { type Program, programState } from '../../engine/installation/programState.ts';
@@ -95,7 +96,7 @@ export async function withOwnSize(
   const resized = changed.some((field) => field.includes('.resources.'))
     ? withContainer(program, { resources })
     : program;
-  const { replicas } = live['spec'] as { replicas: number };
+  const { replicas } = live['spec'] as Wire<V1DeploymentSpec>;
   // A conflict would not show it: after it has been 0, the number has no field manager.
   if (replicas === 0) return resized;
   return { ...resized, spec: { ...(resized['spec'] as object), replicas } };

@@ -1,4 +1,5 @@
 import { describe, groupOf, keyOf, type KubeObject, versionOf } from '../../api/object.ts';
+import type { V1CustomResourceDefinitionCondition, Wire } from '../../api/wire.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { type ApiResource, builtIn } from '../../kube/resource.ts';
 import { ApiError, unlessGone } from '../../kube/transport/errors.ts';
@@ -163,6 +164,8 @@ export async function untilObjects(
 }
 
 export function isEstablished({ status }: KubeObject): boolean {
-  const { conditions } = (status ?? {}) as { conditions?: { type: string; status: string }[] | null };
+  const { conditions } = (status ?? {}) as {
+    conditions?: Wire<V1CustomResourceDefinitionCondition>[] | null;
+  };
   return conditions?.some(({ type, status: is }) => type === 'Established' && is === 'True') ?? false;
 }

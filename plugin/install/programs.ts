@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
+import type { V1LocalObjectReference, Wire } from '../../api/wire.ts';
 import {
   isOfVersion,
   type Program,
@@ -101,7 +102,7 @@ async function replaceImageless(
   return new Set(lacking.map(({ metadata }) => metadata.uid));
 }
 
-function loginHints(secrets: readonly { name: string }[], namespace: string): string[] {
+function loginHints(secrets: readonly Wire<V1LocalObjectReference>[], namespace: string): string[] {
   const names = secrets.map(({ name }) => name).join(' ');
   if (names !== '')
     return [

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
+import type { V1ConfigMap, Wire } from '../../api/wire.ts';
 import type { InstallSettings } from '../../engine/installation/installation.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { CONFIG_MAPS } from '../../kube/resource.ts';
@@ -24,11 +25,11 @@ const LABEL = 'convoy.kumodo.io/installation';
 
 /** Finds the installations in all namespaces. */
 export async function findRecords(client: KubeClient): Promise<InstallRecord[]> {
-  const { items } = await client.list<KubeObject & { data?: { record?: string } }>(CONFIG_MAPS, {
+  const { items } = await client.list<KubeObject & Wire<V1ConfigMap>>(CONFIG_MAPS, {
     labelSelector: `${LABEL}=true`,
   });
   return items.flatMap(({ data, metadata }) =>
-    data?.record === undefined ? [] : [parse(data.record, metadata.namespace ?? '')],
+    data?.['record'] === undefined ? [] : [parse(data['record'], metadata.namespace ?? '')],
   );
 }
 

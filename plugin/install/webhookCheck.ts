@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { API_VERSION, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { V1ValidatingWebhookConfiguration, Wire } from '../../api/wire.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
@@ -17,7 +18,7 @@ function invalidRelease(namespace: string): KubeObject {
 
 /** Whether the API server knows the certificate authority of the webhook. */
 export function isTrusted(configuration: KubeObject): boolean {
-  const { webhooks = [] } = configuration as { webhooks?: { clientConfig: { caBundle?: string } }[] };
+  const { webhooks = [] } = configuration as Wire<V1ValidatingWebhookConfiguration>;
   return webhooks.every(({ clientConfig }) => (clientConfig.caBundle ?? '') !== '');
 }
 

@@ -2,6 +2,7 @@ import { PREPARED_FOR } from '../../api/annotations.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { count } from '../../api/text.ts';
+import type { V1CustomResourceDefinitionSpec, Wire } from '../../api/wire.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
@@ -113,7 +114,7 @@ function fieldsOf({ spec }: KubeObject): Set<string> {
     if (items !== undefined) walk(items, `${path}[]`);
     if (Array.isArray(values)) for (const value of values) found.add(`${path}=${String(value)}`);
   };
-  const { versions } = spec as { versions: { name: string; schema?: { openAPIV3Schema?: unknown } }[] };
+  const { versions } = spec as Wire<V1CustomResourceDefinitionSpec>;
   for (const { name, schema } of versions) walk(schema?.openAPIV3Schema, name);
   return found;
 }

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
+import type { V1ValidatingWebhook, Wire } from '../../api/wire.ts';
 import {
   CONTROLLER_USER,
-  type MatchCondition,
   NOT_BY_CONTROLLER,
   NOT_BY_OTHERS,
   notByOthers,
@@ -16,11 +16,8 @@ import { Confirmation } from './confirmation.ts';
 export const VALIDATE_PATH = '/validate';
 export const MUTATE_PATH = '/mutate';
 
-interface RegisteredWebhook {
-  name: string;
-  clientConfig: { caBundle?: string; url?: string; service?: { path?: string } };
-  matchConditions?: MatchCondition[];
-}
+/** A mutating webhook has these fields too. */
+type RegisteredWebhook = Wire<V1ValidatingWebhook>;
 
 interface WebhookConfiguration extends KubeObject {
   webhooks?: RegisteredWebhook[];

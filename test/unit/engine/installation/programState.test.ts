@@ -13,7 +13,7 @@ test.each([
 ])('A program of two pods with the status %o is %s: %s', (status, phase, text) => {
   const program = {
     ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'convoy-controller', generation: 2 } },
-    spec: { replicas: 2, template: { spec: { containers: [] } } },
+    spec: { replicas: 2, selector: {}, template: { spec: { containers: [] } } },
     status: { observedGeneration: 2, ...status },
   };
   expect(programState(program, [])).toEqual({ phase, text });
@@ -36,7 +36,7 @@ test.each([
       kind: 'Deployment',
       metadata: { name: 'web', namespace: 'own', generation: 2 },
     },
-    spec: { ...spec, template: { spec: { containers: [] } } },
+    spec: { ...spec, selector: {}, template: { spec: { containers: [] } } },
     status: { observedGeneration: 2, ...status },
   };
   const state = programState(program, []);
@@ -49,9 +49,9 @@ test.each([
   [['login'], true],
   [['login', 'of-the-account'], true],
 ])('If a program gets the pull secret "login", a pod with %j is of its version: %s', (names, isCurrent) => {
-  const containers = [{ image: 'convoy:1' }];
+  const containers = [{ name: 'controller', image: 'convoy:1' }];
   const metadata = { name: 'convoy-controller' };
-  const spec = { template: { spec: { containers, imagePullSecrets: [{ name: 'login' }] } } };
+  const spec = { selector: {}, template: { spec: { containers, imagePullSecrets: [{ name: 'login' }] } } };
   const pod = { containers, imagePullSecrets: names.map((name) => ({ name })) };
   expect(
     isOfVersion(
