@@ -100,7 +100,7 @@ export class MemberController {
 
   constructor(
     client: KubeClient,
-    { resource, statusOf: strandOrResume }: BenchKind,
+    { resource, statusOf: statusFor }: BenchKind,
     onError: (error: unknown) => void,
   ) {
     const members = new Reflector(listWatchOf(client, resource), { onFault: ({ error }) => onError(error) });
@@ -108,12 +108,7 @@ export class MemberController {
     const changed = (member: KubeObject): void => {
       if (valueAt(member, '/status/observedGeneration') === member.metadata.generation) return;
       client
-        .patch(
-          resource,
-          member.metadata,
-          { type: 'merge', patch: { status: strandOrResume(member) } },
-          options,
-        )
+        .patch(resource, member.metadata, { type: 'merge', patch: { status: statusFor(member) } }, options)
         .catch(onError);
     };
     members.addHandler({ onAdd: changed, onUpdate: changed });

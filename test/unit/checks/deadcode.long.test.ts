@@ -56,6 +56,7 @@ it(
       {
         'api/object.ts': `${object}\nexport const plantedExport = 1;\n`,
         'test/unit/api/planted.test.ts': `import { expect, it } from 'vitest';
+import { plantedExport } from '../../../api/object.ts';
 it('is one', () => expect(plantedExport).toBe(1));
 `,
       },
