@@ -1,4 +1,7 @@
-// Which live values of a chart's Secrets a sync would overwrite (docs/reference/content-helm.md, "Generated values").
+// Finds the live values of a chart's Secrets that a sync would overwrite (docs/reference/content-helm.md, "Generated values").
+//
+// Example: the stored output of a chart has a generated password, and a user has since changed it in the Secret. That key is reported, so that
+// the chart is rendered again with the live value.
 import pMap from 'p-map';
 import type { KubeObject } from '../../api/object.ts';
 import type { ChartRender, Release } from '../../api/release.ts';
@@ -22,8 +25,7 @@ export interface Overwritten {
 }
 
 /**
- * Compares the live Secrets with a render of a stored output. Only the final objects can tell an edit from what a mutation has set, and from
- * a value that Convoy leaves alone anyway. Until the input is applied, its other values differ by right, so only generated ones count.
+ * It compares with the final objects, since only those tell an edit from what a mutation has set, or from a field that Convoy ignores.
  * @param isAtRest true for a Secret that is known to be as the render has it
  */
 export async function overwrittenOn(
@@ -42,6 +44,7 @@ export async function overwrittenOn(
     const live = await findLive(client, SECRETS, key).catch(unless(isForbidden));
     if (live === undefined) return [];
     const generated = keptKeysOf(chart, object);
+    // Until the render is applied, its other values differ from the live ones anyway. So only generated keys count then.
     const keys = lostKeys(withoutPaths(live, [...yielded, ...allowed, ...placeholders]), object)
       .filter(({ name, how }) => how === 'overwritten' && (isApplied || generated.includes(name)))
       .map(({ name }) => nameOfKey(object, name));

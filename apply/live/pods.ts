@@ -1,10 +1,12 @@
+// Reads the pods of a workload, to explain a failure or to replace those that are stuck.
 import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import type { CoreV1Event, V1DeploymentSpec, Wire } from '../../api/wire.ts';
 import { isExplainedBy, type PodGroup, podGroups } from '../../engine/pods/podGroups.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
 import { type Sparing, stuckPods } from '../../engine/pods/stuckPods.ts';
 import { isPodOf, newRevisionOf } from '../../engine/pods/workload.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { type LabelSelector, labelSelectorText, workloadOf } from '../../kube/find.ts';
+import { labelSelectorText, workloadOf } from '../../kube/find.ts';
 import { type ApiResource, PODS } from '../../kube/resource.ts';
 import { type ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';
 
@@ -13,15 +15,9 @@ const MAX_PODS = 500;
 
 export const EVENTS: ApiResource = { ...PODS, kind: 'Event', plural: 'events' };
 
-export interface Event extends KubeObject {
-  type?: string;
-  involvedObject?: { kind?: string; name?: string };
-  count?: number;
-  series?: { count?: number; lastObservedTime?: string };
-  reason?: string;
-  message?: string;
-  lastTimestamp?: string | null;
-}
+/** The API server sends null for a time that is not set. */
+export type Event = KubeObject &
+  Partial<Omit<Wire<CoreV1Event>, 'metadata' | 'lastTimestamp'>> & { lastTimestamp?: string | null };
 
 export interface WorkloadPods {
   pods: Pod[];
@@ -41,7 +37,9 @@ export async function podsOf(client: KubeClient, key: ObjectKey): Promise<Worklo
   const type = workloadOf(key);
   if (type === undefined) return undefined;
   const workload = await client.get(type, { namespace, name });
-  const labelSelector = labelSelectorText((workload['spec'] as { selector?: LabelSelector }).selector ?? {});
+  const labelSelector = labelSelectorText(
+    (workload['spec'] as Partial<Wire<V1DeploymentSpec>>).selector ?? {},
+  );
   // An empty selector would select every pod of the namespace.
   if (labelSelector === '') return { pods: [], revision: undefined };
   const { items } = await client.list<Pod>(PODS, { namespace, labelSelector, limit: MAX_PODS });

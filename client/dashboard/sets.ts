@@ -2,6 +2,7 @@
 import type { Release } from '../../api/release.ts';
 import type { ApplicationRow, ReleaseSet } from '../../api/set.ts';
 import { adviceFor, waysOut } from '../../engine/sets/waysOut.ts';
+import { setWhyCommand } from '../../engine/summary/advice.ts';
 import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
 import { readyOf } from '../state/setReady.ts';
 import { gridOf, originOf } from '../sets/read.ts';
@@ -105,7 +106,7 @@ export function setView(
     generation: fleet === undefined ? '' : generationOf({ fleet, rollout }),
     // The page has the applications, and what `set why` would add.
     reasons: lines
-      .filter((line) => !['kubectl convoy set why ', ...said].some((start) => line.startsWith(start)))
+      .filter((line) => line !== setWhyCommand(set) && !said.some((start) => line.startsWith(start)))
       .map(printable),
     applications: applications.map((row) => applicationLine(set, row, members, fleet === undefined)),
     offers: fleet === undefined ? [] : setOffers(set, fleet, rollout),

@@ -1,6 +1,7 @@
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import { groupOf } from '../../api/object.ts';
 import { podGroupText } from '../../engine/pods/podGroups.ts';
+import type { Advice } from '../../engine/summary/advice.ts';
 import { KubeError } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../base/problem.ts';
 import { readPods } from '../pods/readPods.ts';
@@ -24,7 +25,7 @@ export async function causesIn(
   { keys, members }: { keys: Iterable<string>; members: Kind },
   request: WhyRequest,
 ): Promise<Causes> {
-  const read = async (key: string): Promise<[string, string[]]> => {
+  const read = async (key: string): Promise<[string, Advice]> => {
     try {
       return [key, (await objectsOf(session, members, key, request)).flatMap(linesOf).slice(0, 2)];
     } catch (error) {
@@ -48,10 +49,13 @@ async function objectsOf(
   return pods === undefined ? [] : [{ key, pods }];
 }
 
-function linesOf(object: Pick<WhyObject, 'key' | 'pods'>): string[] {
+function linesOf(object: Pick<WhyObject, 'key' | 'pods'>): Advice {
   const { pods = [] } = object;
   if ('unreadable' in pods) return [`its pods cannot be read: ${pods.unreadable}`];
   const worst = failing(pods);
   if (worst === undefined) return [];
-  return [[podGroupText(worst), worst.message].filter((part) => part !== '').join(': '), nextStep(object)];
+  return [
+    [podGroupText(worst), worst.message].filter((part) => part !== '').join(': '),
+    { command: nextStep(object) },
+  ];
 }

@@ -2,6 +2,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave, FleetWaveMember } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
+import type { Advice } from '../../engine/summary/advice.ts';
 import { findLive } from '../../kube/find.ts';
 import { getNamed } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
@@ -54,7 +55,7 @@ function membersIn(part: FleetWave, rollout: string): FleetState['members'] {
 }
 
 /** Lines about the pods of members, by their keys. */
-export type Causes = ReadonlyMap<string, readonly string[]>;
+export type Causes = ReadonlyMap<string, Advice>;
 
 /** Members that are named; the others are counted. */
 export const MAX_NAMED = 5;

@@ -1,5 +1,6 @@
 // The Releases of a cluster in the order of their waves.
 import type { Release } from '../../api/release.ts';
+import { appliedVersion } from '../../api/version.ts';
 import {
   type ClusterVerdict,
   type ClusterWavePlace,
@@ -21,7 +22,9 @@ export function rankReleases(releases: readonly Release[], now: Date): RankedRel
   const waveStatuses = releases.flatMap((release) => clusterWaveStatusOf(release) ?? []);
   return releases
     .map((release): RankedRelease => {
-      const place = { ...readWaveStrategy(release), ...newRenderOf(release.spec, release.status ?? {}) };
+      const { attempt, inputs } = release.status ?? {};
+      const render = newRenderOf(release.spec, { attempt, inputs, applied: appliedVersion(release.status) });
+      const place = { ...readWaveStrategy(release), ...render };
       return { release, place, verdict: judgeClusterWave(place, waveStatuses, now.getTime()) };
     })
     .sort((a, b) => a.place.wave - b.place.wave || (rankedName(a) < rankedName(b) ? -1 : 1));

@@ -1,5 +1,6 @@
 import type { Paint } from './text.ts';
 import { pad, printable, printableLines, wrap, type Tone } from '../text/text.ts';
+import { type Advice, isCommand } from '../../engine/summary/advice.ts';
 
 /** How a page is formatted. */
 export interface Page {
@@ -56,15 +57,20 @@ export function paragraph(page: Page, text: string, indent = '  '): string[] {
   return printableLines(text).flatMap((line) => wrap(line, page.width, indent));
 }
 
+/** Like a paragraph, but a command is not wrapped. */
+export function adviceLines(page: Page, advice: Advice, indent: string): string[] {
+  return advice.flatMap((line) =>
+    isCommand(line)
+      ? paragraph({ ...page, width: Infinity }, line.command, indent)
+      : paragraph(page, line, indent),
+  );
+}
+
 /** Remedies below a heading. Commands are not wrapped, so that they can be copied. */
-export function whatToDo(
-  page: Page,
-  ready: 'True' | 'False' | 'Unknown',
-  lines: readonly string[],
-): string[] {
+export function whatToDo(page: Page, ready: 'True' | 'False' | 'Unknown', advice: Advice): string[] {
   return section(
     page,
     ready === 'True' ? 'Note' : 'What to do',
-    lines.flatMap((line) => (line.startsWith('kubectl ') ? [`${CONTINUED}${line}`] : paragraph(page, line))),
+    advice.flatMap((line) => (isCommand(line) ? [`${CONTINUED}${line.command}`] : paragraph(page, line))),
   );
 }

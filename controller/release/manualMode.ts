@@ -15,7 +15,7 @@ import { describe } from '../../api/object.ts';
 import { labelledOwner, ownerLabels } from '../../api/ownership.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { isWantedVersion, wantedFailure } from '../../api/version.ts';
-import { otherOwner } from '../../apply/live/ownership.ts';
+import { otherOwner } from '../../apply/live/otherOwner.ts';
 import { compareRender } from './drift.ts';
 import type { RolloutContext } from './health/context.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';

@@ -5,6 +5,7 @@ import { appliedVersion, hasRolloutFailed, strandedVersion, wantedVersion } from
 import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { hasStrandedFailure } from '../status/stranded.ts';
+import { plainLines } from '../summary/advice.ts';
 import { remedyFactsOf, remedyFor } from '../summary/remedies.ts';
 import {
   detailsIn,
@@ -125,7 +126,7 @@ function told(release: Release, listed: ListedState, message: string): Omit<Rele
     title: `${STATES[state].word} (${reason})`,
     summary,
     details: [...edits, ...details],
-    remedies,
+    remedies: plainLines(remedies),
     listed,
   };
 }

@@ -98,6 +98,30 @@ export function podGroupText({ pods, reason, exitCode, isOtherVersion, restarts 
   return `${count(pods, 'pod')}${isOtherVersion ? ' of another version' : ''}: ${what.join(', ')}`;
 }
 
+/** How a line begins that has an object, a colon, and the result of `podGroupText`. */
+const ABOUT_PODS = /^(.*?): \d+ pods?(?: of another version)?: ([^,:]+(?:, exit code)?)/;
+
+/** Why the pods of one object fail. It stays the same while the kubelet tries again, although the kubelet's reason changes. */
+interface PodCause {
+  object: string;
+  /** `pull`, `crash`, or else the reason of the kubelet. */
+  cause: string;
+}
+
+/** Reads a line of a stored status. @returns undefined if the line is not about pods */
+export function podCauseIn(line: string): PodCause | undefined {
+  const [, object, reason = ''] = ABOUT_PODS.exec(line) ?? [];
+  if (!object) return undefined;
+  if (reason.includes('ImagePull')) return { object, cause: 'pull' };
+  return { object, cause: /exit code|CrashLoop/.test(reason) ? 'crash' : reason };
+}
+
+/** Whether two lines name the same cause for the pods of the same object. */
+export function haveSameCause(one: string, other: string): boolean {
+  const [first, second] = [podCauseIn(one), podCauseIn(other)];
+  return first !== undefined && first.object === second?.object && first.cause === second.cause;
+}
+
 function groupOf({ metadata }: Pod, { restarts, ...state }: PodState): PodGroup {
   return { ...state, pods: 1, restarts: [restarts, restarts], pod: metadata.name };
 }

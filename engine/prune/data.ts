@@ -1,4 +1,7 @@
-// What is data, as far as an object or the record of its render shows it (docs/reference/deletion.md, "What is data").
+// Tells what is data, as far as an object or the record of its render shows it (docs/reference/deletion.md, "What is data").
+//
+// Example: a PostgresCluster is data by its kind. A custom resource of an unknown kind may be data if it has a finalizer, since its operator
+// then cleans up after it. A Secret is data if a chart has generated its values.
 import { PRUNE, PRUNE_ENABLED } from '../../api/annotations.ts';
 import { FIELD_MANAGER, GROUP } from '../../api/group.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';

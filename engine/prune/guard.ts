@@ -35,17 +35,15 @@ export function holdAsGuard(
 
   if (pods === 'Unseen') {
     const [store] = running;
-    return (
-      store &&
-      undecided(
-        store,
-        `it may guard the pods of ${describe(store)}, but this Release may not list the pods and policies`,
-      )
+    if (store === undefined) return undefined;
+    return undecided(
+      store,
+      `it may guard the pods of ${describe(store)}, but this Release may not list the pods and policies`,
     );
   }
 
   if (pods.length === 0) {
-    // The only pod of a database is missing for a moment while it restarts.
+    // The only pod of a database is missing for a moment while it restarts. So a policy that has guarded it before goes on doing so.
     const store = running.find(({ uid = '' }) => policy.leaving?.wait?.users?.includes(uid));
     return store && guarding(store);
   }

@@ -1,4 +1,4 @@
-// The terms in which verdict.ts and dataHolds.ts decide about an object that has left its Release.
+// The terms in which verdict.ts and the rules for holds decide about an object that has left its Release.
 import type { Wait } from '../../api/inventory.ts';
 import { describe, type ObjectKey } from '../../api/object.ts';
 import type { PruneCandidate } from './snapshot.ts';
@@ -23,12 +23,15 @@ export interface Waiting {
   isUnasked?: true;
 }
 
-/** A reason not to delete an object now. A deletion cannot wait for ever, so `inDeletion` says what it does instead. */
+/**
+ * A reason not to delete an object now. A prune waits for as long as the hold lasts. The deletion of a Release cannot wait for ever, so
+ * `inDeletion` says what that does instead. The limit is `Snapshot.limitMs` after the deletion began.
+ */
 export interface Hold extends Waiting {
   inDeletion: 'leave at once' | 'leave at the limit' | 'delete at the limit';
 }
 
-/** What is known to stay in the same decision. */
+/** The verdicts about the other objects of the same prune, as far as they are known. */
 export interface Fates {
   waitOf(entry: PruneCandidate): Wait | undefined;
   /** It is also `leave` for an object that is never deleted. */

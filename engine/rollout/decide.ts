@@ -4,6 +4,7 @@
 // Example: v2 has a deadline of 5 minutes, and the policy OnReleaseFailure. While its pods crash, the decision is Progressing, with "apply
 // the render". After 5 minutes it is RolledBack, with "apply the last healthy render". It stays so until the source gives another render.
 import { formatDuration } from '../../api/duration.ts';
+import { ROLLOUT_OUTCOME } from '../../api/failureText.ts';
 import { onWaveFailure } from '../waves/gate.ts';
 import { allHealthy, anyUnhealthy, type Rollout, type DecisionInput } from './rollout.ts';
 import { rollsBack } from '../objects/policy.ts';
@@ -173,7 +174,7 @@ function asFailed(
   // With OnReleaseFailure, a failed wave has until the deadline to recover.
   const isRollbackAhead = canRollBack && !isRolledBack && waveFailure !== undefined;
   const next = isRollbackAhead
-    ? 'it will be rolled back if it is not healthy by its deadline'
+    ? `${ROLLOUT_OUTCOME.rollbackAhead} if it is not healthy by its deadline`
     : consequence(isRolledBack, input);
   return {
     ...omit(rollout, 'isRollbackAhead'),
@@ -184,10 +185,11 @@ function asFailed(
 }
 
 function consequence(isRolledBack: boolean, { rollback, isPinned, target }: DecisionInput): string {
-  if (isRolledBack) return `rolled back to ${'renderRef' in target ? target.renderRef : ''}`;
-  if (isPinned) return 'not rolled back, because the Release is pinned';
-  if (!rollsBack(rollback)) return 'not rolled back, because spec.failurePolicy.rollback is Never';
-  return 'none' in target ? `not rolled back: ${target.none}` : 'not rolled back';
+  const { rolledBack, notRolledBack } = ROLLOUT_OUTCOME;
+  if (isRolledBack) return `${rolledBack} ${'renderRef' in target ? target.renderRef : ''}`;
+  if (isPinned) return `${notRolledBack}, because the Release is pinned`;
+  if (!rollsBack(rollback)) return `${notRolledBack}, because spec.failurePolicy.rollback is Never`;
+  return 'none' in target ? `${notRolledBack}: ${target.none}` : notRolledBack;
 }
 
 /** Interval at which a running rollout is checked, even without events (ms). */

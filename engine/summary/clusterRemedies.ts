@@ -2,15 +2,16 @@ import type { Cluster } from '../../api/cluster.ts';
 import type { ClusterReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
+import type { Advice } from './advice.ts';
 import { remedyForError, remedyForNoStatus } from './remedies.ts';
 import { shellWord } from '../../api/text.ts';
 
-type ClusterRemedy = (cluster: Cluster) => string[];
+type ClusterRemedy = (cluster: Cluster) => Advice;
 
 const CLUSTERS = `${RESOURCES.Cluster.plural}.${RESOURCES.Cluster.group}`;
 const editSecret: ClusterRemedy = (cluster) => {
   const { namespace, name } = secretOf(cluster);
-  return [`kubectl -n ${namespace} edit secret ${shellWord(name)}`];
+  return [{ command: `kubectl -n ${namespace} edit secret ${shellWord(name)}` }];
 };
 
 /** What a user can do about each reason of the Ready condition of a Cluster. */
@@ -20,7 +21,9 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
     const { namespace, name, key } = secretOf(cluster);
     return [
       'Create the Secret, or add the missing key. Convoy uses it immediately:',
-      `kubectl -n ${namespace} create secret generic ${shellWord(name)} --from-file=${shellWord(key)}=KUBECONFIG`,
+      {
+        command: `kubectl -n ${namespace} create secret generic ${shellWord(name)} --from-file=${shellWord(key)}=KUBECONFIG`,
+      },
       'If `cluster add` has created the Cluster, run that again with `--force` instead.',
     ];
   },
@@ -40,9 +43,9 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
 };
 
 /**
- * @returns lines that say what to do about a Cluster with this reason; those that begin with `kubectl ` are commands to copy
+ * @returns lines that say what to do about a Cluster with this reason
  */
-export function clusterRemedy(cluster: Cluster, reason: string): string[] {
+export function clusterRemedy(cluster: Cluster, reason: string): Advice {
   const lines =
     reason === '-' ? remedyForNoStatus() : (ofIdentity(cluster, reason) ?? known(reason)(cluster));
   return [...lines, ...(cluster.spec?.paused === true ? resume(cluster) : [])];
@@ -51,10 +54,10 @@ export function clusterRemedy(cluster: Cluster, reason: string): string[] {
 function ofIdentity(
   { metadata: { namespace = '', name }, spec }: Cluster,
   reason: string,
-): string[] | undefined {
+): Advice | undefined {
   if (spec?.kubeconfig?.identity === undefined) return undefined;
   if (reason === 'KubeconfigRefused')
-    return ['Fix spec.kubeconfig:', `kubectl -n ${namespace} edit ${CLUSTERS} ${name}`];
+    return ['Fix spec.kubeconfig:', { command: `kubectl -n ${namespace} edit ${CLUSTERS} ${name}` }];
   return reason === 'AccessDenied'
     ? [
         'Do what the message above says (docs/guides/identity.md). Convoy retries automatically, at least every 30 s.',
@@ -68,7 +71,9 @@ function known(reason: string): ClusterRemedy {
 
 const resume: ClusterRemedy = ({ metadata: { namespace = '', name } }) => [
   'The Cluster is paused (spec.paused), so changes of its Releases are not applied. To resume them:',
-  `kubectl -n ${namespace} patch ${CLUSTERS} ${name} --type merge -p '{"spec":{"paused":false}}'`,
+  {
+    command: `kubectl -n ${namespace} patch ${CLUSTERS} ${name} --type merge -p '{"spec":{"paused":false}}'`,
+  },
 ];
 
 /** The Secret with the kubeconfig of a Cluster. */

@@ -1,6 +1,10 @@
+// Compares the *inputs* of Releases: the sources, values and variables that a render was made from, each with its version.
+//
+// Example: `db` and `shop` read the same Git branch, so both have that input. `shop` has rendered the commit abc, and `db` still runs an
+// earlier one. So `db` lags behind, and `shop` waits for it although `db` is healthy.
 import { hash } from 'node:crypto';
 import type { Release, ReleaseSpec, Source } from '../../api/release.ts';
-import { appliedVersion, wantedVersion } from '../../api/version.ts';
+import { appliedVersion, runsWantedVersion } from '../../api/version.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { followedBy, hasAddress } from '../source/place.ts';
 import { policyOf } from '../objects/policy.ts';
@@ -52,17 +56,15 @@ export function followsInputs(spec: ReleaseSpec): boolean {
   return spec.pin === undefined && !policyOf({ spec }).isManual;
 }
 
-/** A pinned Release reads no input, so only the revision of its source is known: that of the pinned render. */
 export function appliedInputsOf({ spec, status = {} }: Release): AppliedInputs | undefined {
-  const { inputs } = status;
-  const attempted = wantedVersion(status);
-  const lastApplied = appliedVersion(status);
-  const applied = (): Inputs => sourceInputs(spec, { own: { revision: lastApplied?.revision ?? '' } });
-  // The spec of a suspended one may name a source that it has never read.
-  const read = spec.suspend === true ? { ...applied(), ...inputs } : inputs;
-  const versions = spec.pin === undefined ? read : applied();
-  const isRunning = attempted?.renderRef === lastApplied?.renderRef;
-  return versions && { versions: comparable(spec, versions), isRunning };
+  const ofApplied = (): Inputs =>
+    sourceInputs(spec, { own: { revision: appliedVersion(status)?.revision ?? '' } });
+  let versions = status.inputs;
+  // A pinned Release reads no input, so only the revision of the pinned render is known.
+  if (spec.pin !== undefined) versions = ofApplied();
+  // The spec of a suspended Release may name a source that it has never read.
+  else if (spec.suspend === true) versions = { ...ofApplied(), ...status.inputs };
+  return versions && { versions: comparable(spec, versions), isRunning: runsWantedVersion(status) };
 }
 
 /** Whether a Release has one of these inputs, and does not run its version. */

@@ -1,3 +1,7 @@
+// Orders the writes of several Releases, so that each is written after those that it waits for (docs/reference/waves.md, "Dependencies").
+//
+// Example: a parent changes its children `db` and `shop`, and `shop` depends on `db`. If `shop` were written first, it would see the old
+// status of `db`, which is ready, and would not wait. So `db` is in the first step, and `shop` in the second.
 import { API_VERSION } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
@@ -13,10 +17,7 @@ interface Place {
   dependsOn: string[];
 }
 
-/**
- * Divides objects into steps that are written one after the other. A Release that is written before those that it waits for would pass
- * by their old status (docs/reference/waves.md, "Dependencies"). Other objects are in the first step.
- */
+/** Divides objects into steps that are written one after the other. Objects other than Releases are in the first step. */
 export function inWriteOrder<T>(all: readonly T[], objectOf: (one: T) => KubeObject | undefined): T[][] {
   const steps: T[][] = [];
   let rest = all.map((one) => ({ one, place: placeIn(objectOf(one)) }));
@@ -36,27 +37,29 @@ export function inWriteOrder<T>(all: readonly T[], objectOf: (one: T) => KubeObj
 export function waitingFor(
   objects: readonly (KubeObject | undefined)[],
 ): (object: KubeObject | undefined) => boolean {
-  const { isAbove, depends } = relationsTo(objects.flatMap((object) => placeIn(object) ?? []));
+  const { hasHigherWave, dependsOnAny } = relationsTo(objects.flatMap((object) => placeIn(object) ?? []));
   return (object) => {
     const place = placeIn(object);
-    return place !== undefined && (isAbove(place) || depends(place));
+    return place !== undefined && (hasHigherWave(place) || dependsOnAny(place));
   };
 }
 
-function relationsTo(places: readonly Place[]): Record<'isAbove' | 'depends', (place: Place) => boolean> {
+function relationsTo(
+  places: readonly Place[],
+): Record<'hasHigherWave' | 'dependsOnAny', (place: Place) => boolean> {
   const keys = new Set(places.map(({ key }) => key));
   const lowest = new Map<string, number>();
   for (const { cluster, wave } of places) lowest.set(cluster, Math.min(wave, lowest.get(cluster) ?? wave));
   return {
-    isAbove: ({ cluster, wave }) => wave > (lowest.get(cluster) ?? wave),
-    depends: ({ dependsOn }) => dependsOn.some((key) => keys.has(key)),
+    hasHigherWave: ({ cluster, wave }) => wave > (lowest.get(cluster) ?? wave),
+    dependsOnAny: ({ dependsOn }) => dependsOn.some((key) => keys.has(key)),
   };
 }
 
 function dueAmong(places: readonly Place[]): Set<Place> {
-  const { isAbove, depends } = relationsTo(places);
-  const first = places.filter((place) => !isAbove(place));
-  const free = first.filter((place) => !depends(place));
+  const { hasHigherWave, dependsOnAny } = relationsTo(places);
+  const first = places.filter((place) => !hasHigherWave(place));
+  const free = first.filter((place) => !dependsOnAny(place));
   // Releases that wait for each other report that themselves.
   return new Set(free.length > 0 ? free : first);
 }

@@ -1,15 +1,18 @@
 // The command `apply`: it creates or updates Releases, and follows their rollouts (docs/guides/apply.md, "Apply, roll back and delete").
+//
+// Example: `apply shop -f chart` renders the chart, uploads it, writes the Release `shop`, and ends when that is ready. If it fails and
+// `--atomic` is given, the command then takes the version back.
 import { parseDuration } from '../../api/duration.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { inWriteOrder } from '../../engine/waves/writeOrder.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, unless } from '../../kube/transport/errors.ts';
+import { isRollbackPin } from './holds.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { rerenderOf } from '../cli/rerender.ts';
 import { LeaseLost } from '../local/lock.ts';
 import type { Release } from '../../api/release.ts';
-import { Driver } from './drive.ts';
-import { isUndecided } from './failure.ts';
+import { Driver, type Job } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
 import { asInHelm } from './helmFlags.ts';
 import { commitOf } from './mark.ts';
@@ -18,12 +21,12 @@ import { prepare, type Prepared, wantedAll } from './prepare.ts';
 import type { RolloutView } from './progress.ts';
 import { reportRollouts } from './report.ts';
 import { type Applying, type Replaced, rollOut } from './rollOut.ts';
-import { isRollbackPin } from './wanted.ts';
 import { Unanswered } from './follow.ts';
 import { NAME_PATTERN } from '../../api/names.ts';
 
 export const apply: Command = async (given) => {
   refuseConflictingFlags(given);
+  // An invalid `--rerender` is rejected before anything is read.
   rerenderOf(given);
   const flags = { ...asInHelm(given.flags), chart: await chartAddress(given) };
   if (flags.output !== 'table') return await (await import('./print.ts')).printRelease({ ...given, flags });
@@ -34,36 +37,57 @@ export const apply: Command = async (given) => {
     commit: commitOf(flags.filenames[0]),
     isDeadlineOfTimeout: flags.deadlineMs !== given.flags.deadlineMs,
   };
+  const [end] = await Promise.allSettled([applyWithSecondTry(call)]);
+  const hasSucceeded = end.status === 'fulfilled' && end.value === 0;
+  if (!hasSucceeded) await undoIfAtomic(call, end);
+  if (end.status === 'rejected') throw end.reason;
+  return end.value;
+};
+
+/** With `--local`, the command holds a Lease. If it loses that, it starts once more. */
+async function applyWithSecondTry(call: Applying): Promise<number> {
   // A pipe can be read only once.
   let named: Promise<Named> | undefined;
   const attempt = (): Promise<number> =>
     Driver.use(call, (driver) => applyWith(call, driver, () => (named ??= readNamed(call))));
-  const attempts = attempt().catch((error: unknown) => {
+  try {
+    return await attempt();
+  } catch (error) {
     if (!(error instanceof LeaseLost)) throw error;
     call.io.stderr.write(
       `Warning: ${error.message} for a while, as after a pause of this machine, and now continues.\n`,
     );
-    return attempt();
-  });
-  const [end] = await Promise.allSettled([attempts]);
-  const replaced = toTakeBack(call);
-  if (replaced.length > 0 && (end.status === 'rejected' || end.value !== 0)) {
-    const waits = end.status === 'fulfilled' || !(end.reason instanceof Unanswered);
-    await (await import('./atomic.ts')).goBack(call, replaced, { waits });
-    if (end.status === 'fulfilled' && end.value !== 1)
-      call.io.stderr.write(
-        'Interrupted: the new version was not rolled out. To try again, repeat the command.\n',
-      );
+    return await attempt();
   }
-  return await attempts;
-};
+}
 
-/** A second attempt has written the same Releases again. */
+/** @param end the exit code or the error of the command that has not succeeded */
+async function undoIfAtomic(call: Applying, end: PromiseSettledResult<number>): Promise<void> {
+  const replaced = toTakeBack(call);
+  if (replaced.length === 0) return;
+  const hasNoController = end.status === 'rejected' && end.reason instanceof Unanswered;
+  await (await import('./atomic.ts')).goBack(call, replaced, { waits: !hasNoController });
+  // A failed rollout ends with the code 1, and a signal with a higher one.
+  const wasInterrupted = end.status === 'fulfilled' && end.value !== 1;
+  if (wasInterrupted)
+    call.io.stderr.write(
+      'Interrupted: the new version was not rolled out. To try again, repeat the command.\n',
+    );
+}
+
+/** The Releases that `--atomic` takes back. One that was written in both tries counts once, with its state before the first. */
 function toTakeBack({ flags, replaced }: Applying): Replaced[] {
-  const all = Map.groupBy(flags.atomic ? replaced : [], ({ written }) => written.metadata.uid);
-  return [...all.values()].flatMap(([first, ...later]) =>
-    first ? { ...first, written: (later.at(-1) ?? first).written } : [],
+  if (!flags.atomic) return [];
+  const byRelease = Map.groupBy(replaced, ({ written }) => written.metadata.uid);
+  return [...byRelease.values()].flatMap(([first, ...later]) =>
+    first === undefined ? [] : { before: first.before, written: (later.at(-1) ?? first).written },
   );
+}
+
+function whatAtomicDoes(isInterrupted: boolean): string {
+  return isInterrupted
+    ? '--atomic takes the version back. To end at once, interrupt again'
+    : 'because of --atomic, the version does not continue. To try again, repeat the command';
 }
 
 async function applyWith(call: Applying, driver: Driver, readFiles: () => Promise<Named>): Promise<number> {
@@ -87,11 +111,7 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
       ...workOf(prepared),
       before: () => createNamespaces(driver, missing),
       afterwards: (isInterrupted) =>
-        toTakeBack(call).length === 0
-          ? undefined
-          : isInterrupted
-            ? '--atomic takes the version back. To end at once, interrupt again'
-            : 'because of --atomic, the version does not continue. To try again, repeat the command',
+        toTakeBack(call).length === 0 ? undefined : whatAtomicDoes(isInterrupted),
     },
     async (run) => {
       ended = await rollOut(call, driver, run, prepared);
@@ -99,6 +119,7 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
     },
   );
   if (interrupted !== 0) return interrupted;
+  // `--atomic` has nothing to take back then.
   if (ended.every(hasPassed)) call.replaced.length = 0;
 
   // 4. Say how it has ended.
@@ -110,7 +131,7 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
 
 /** A Release that waits for a decision about a removed object is not ready, but its version has not failed. */
 function hasPassed({ state }: RolloutView): boolean {
-  return state.phase === 'done' || (state.phase === 'failed' && isUndecided(state.why));
+  return state.phase === 'done' || (state.phase === 'failed' && state.failure.kind === 'PruneUndecided');
 }
 
 function refuseConflictingFlags({ flags, name }: Invocation): void {
@@ -133,7 +154,7 @@ async function chartAddress({ flags: { chart }, io }: Invocation): Promise<strin
   return `${await addressOfAlias(alias, io.env)}/${name}`;
 }
 
-function workOf(prepared: readonly Prepared[]): Parameters<Driver['run']>[0] {
+function workOf(prepared: readonly Prepared[]): Job {
   const releases = prepared.map(({ wanted }) => wanted.release);
   const deadlines = releases.map(({ spec }) => parseDuration(spec.healthAssessment?.deadline ?? '') ?? 0);
   return {

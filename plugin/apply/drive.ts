@@ -1,7 +1,12 @@
+// Gets the change of a command done by a controller: the installed one, or with `--local` one that the command starts itself.
+//
+// Example: `apply shop --local` checks the rights of the user, takes the Lease of `shop`, installs the CRDs if they are missing, and runs its
+// controller until the rollout ends. Without `--local`, the command only writes the Release and watches it.
 import type { GlobalHealthRuleSet } from '../../api/healthRules.ts';
 import type { Release } from '../../api/release.ts';
 import { formatDuration } from '../../api/duration.ts';
 import type { KnownResults } from '../../engine/render/known.ts';
+import { whyCommand } from '../../engine/summary/remedies.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
 import { RESOURCES } from '../../api/group.ts';
@@ -42,7 +47,18 @@ export interface Run {
   isUnseen: boolean;
 }
 
-/** Gets a change done by a controller: the installed one, or with `--local` one of its own. */
+/** What a command is going to change, and how it explains an early end. */
+export interface Job extends Work {
+  /** How long it may take, if that is longer than the default and `--timeout` is not given. */
+  timeoutMs?: number;
+  /** Makes the first write, such as that of a namespace. */
+  before?: () => Promise<void>;
+  /** A further hint after the timeout. */
+  advise?: (release: Release) => string | undefined;
+  /** Says what follows an interrupt or the timeout, if the command does not just end. */
+  afterwards?: (isInterrupted: boolean) => string | undefined;
+}
+
 export class Driver {
   readonly session: Session;
   readonly discovery: Discovery;
@@ -51,6 +67,7 @@ export class Driver {
   readonly #controller: LocalController | undefined;
   readonly #rights: Rights;
   #user: Promise<string | undefined> | undefined;
+  /** For each namespace of the command, whether a controller serves it. */
   #presences: Presence[] = [];
   #apiState: Promise<ApiState> | undefined;
   #ruleSets: Promise<GlobalHealthRuleSet[]> | undefined;
@@ -101,7 +118,7 @@ export class Driver {
     );
   }
 
-  /** Reads what a render needs, and `run` with `--local`, while the command still reads its files. They report what fails. */
+  /** Begins the reads that later steps need, while the command still reads its files. A read that fails is reported by its step. */
   async readAhead(): Promise<void> {
     const local = this.#controller === undefined ? [] : [this.#readApiState(), this.#rights.mayWatchAll()];
     await Promise.allSettled([
@@ -112,7 +129,7 @@ export class Driver {
     ]);
   }
 
-  /** The same for what depends on the Releases, while the command renders. */
+  /** Begins the reads of `--local` that depend on the Releases, while the command renders. */
   async readAheadFor(releases: readonly Release[]): Promise<void> {
     if (this.#controller === undefined) return;
     this.#ruleSets = ruleSetsFor(this.session.client, releases);
@@ -153,53 +170,50 @@ export class Driver {
 
   /**
    * Runs a change. With `--local` it first checks the rights of the user, waits for other commands, and installs the CRDs.
-   * @param before the first write, such as that of a namespace
-   * @param advise a further hint after the timeout
-   * @param afterwards says what follows an interrupt or the timeout, if the command does not just end
    * @throws CliProblem with exit code 124 after the timeout
    */
-  async run(
-    work: Work & {
-      timeoutMs?: number;
-      before?: () => Promise<void>;
-      advise?: (release: Release) => string | undefined;
-      afterwards?: (isInterrupted: boolean) => string | undefined;
-    },
-    change: (run: Run) => Promise<number>,
-  ): Promise<number> {
+  async run(job: Job, change: (run: Run) => Promise<number>): Promise<number> {
     const { flags, io } = this.#call;
-    const limitMs = flags.timeoutMs ?? Math.max(DEFAULT_TIMEOUT_MS, work.timeoutMs ?? 0);
+    const limitMs = flags.timeoutMs ?? Math.max(DEFAULT_TIMEOUT_MS, job.timeoutMs ?? 0);
     const timeout = AbortSignal.timeout(timerMs(limitMs));
     const controller = this.#controller;
-    const rest =
-      controller === undefined
-        ? 'the controller continues without this command'
-        : 'nothing continues until you repeat the command';
     return await interruptible(io, async (interrupted) => {
       const signal = AbortSignal.any([interrupted, timeout]);
       try {
-        if (controller !== undefined) return await this.#locally(controller, { ...work, signal }, change);
-        await work.before?.();
+        if (controller !== undefined) return await this.#locally(controller, { ...job, signal }, change);
+        await job.before?.();
         const isUnseen = this.#presences.some(({ is }) => is === 'unseen');
         return await change({ bell: new WakeSignal(), signal, controller, start: () => undefined, isUnseen });
       } catch (error) {
-        if (interrupted.aborted) io.stderr.write(`Interrupted: ${work.afterwards?.(true) ?? rest}.\n`);
-        if (error !== timeout.reason) throw interrupted.aborted ? interrupted.reason : error;
-        const found = await Promise.allSettled(work.releases.map(({ metadata }) => this.find(metadata)));
-        const live = found.flatMap((one) => (one.status === 'fulfilled' && one.value ? one.value : []));
-        const names = work.releases.map(
-          ({ metadata: { name, namespace = '' } }) => `${name} -n ${namespace}`,
-        );
-        throw new CliProblem(`the command did not finish within ${formatDuration(limitMs)}`, {
-          why: live.map((release) => waitsFor(release)),
-          hints: [
-            work.afterwards?.(false) ?? rest,
-            ...live.flatMap((release) => work.advise?.(release) ?? []),
-            ...names.map((name) => `to see what it waits for: kubectl convoy release why ${name}`),
-          ],
-          exitCode: 124,
-        });
+        if (interrupted.aborted)
+          io.stderr.write(`Interrupted: ${job.afterwards?.(true) ?? this.#whatFollows()}.\n`);
+        if (error === timeout.reason) throw await this.#timeoutProblem(job, limitMs);
+        throw interrupted.aborted ? interrupted.reason : error;
       }
+    });
+  }
+
+  /** What happens to the change if the command ends early. */
+  #whatFollows(): string {
+    return this.#controller === undefined
+      ? 'the controller continues without this command'
+      : 'nothing continues until you repeat the command';
+  }
+
+  async #timeoutProblem(job: Job, limitMs: number): Promise<CliProblem> {
+    const found = await Promise.allSettled(job.releases.map(({ metadata }) => this.find(metadata)));
+    const live = found.flatMap((one) => (one.status === 'fulfilled' && one.value ? one.value : []));
+    return new CliProblem(`the command did not finish within ${formatDuration(limitMs)}`, {
+      why: live.map((release) => waitsFor(release)),
+      hints: [
+        job.afterwards?.(false) ?? this.#whatFollows(),
+        ...live.flatMap((release) => job.advise?.(release) ?? []),
+        ...job.releases.map(
+          ({ metadata: { name, namespace = '' } }) =>
+            `to see what it waits for: ${whyCommand({ name, namespace })}`,
+        ),
+      ],
+      exitCode: 124,
     });
   }
 
@@ -211,16 +225,17 @@ export class Driver {
     const { session, discovery, known } = this;
     const { client, transport } = session;
     const { stdout, stderr } = this.#call.io;
-    const [scope, isDue, earlier] = await inOrder([
+    const [scope, installsCrds, earlierRuleSets] = await inOrder([
       checkWork(session, { rights: this.#rights, discovery }, work),
-      this.#isApiDue(),
+      this.#mustInstallCrds(),
       this.#ruleSets ?? ruleSetsFor(client, work.releases),
     ]);
     await before?.();
     return await withLock(work.releases, { session, stderr, signal }, async (lock) => {
-      const installed = isDue ? await installApi(client, lock.signal) : undefined;
+      const installed = installsCrds ? await installApi(client, lock.signal) : undefined;
       if (installed !== undefined) stdout.write(`${installed}\n`);
-      const ruleSets = isDue ? await ruleSetsFor(client, work.releases) : earlier;
+      // Rule sets cannot be read before their CRD exists.
+      const ruleSets = installsCrds ? await ruleSetsFor(client, work.releases) : earlierRuleSets;
 
       const given = { transport, discovery, deletes: work.deletes ?? false, ...scope, ruleSets, known };
       const bell = new WakeSignal();
@@ -240,14 +255,16 @@ export class Driver {
     });
   }
 
-  /** Whether the command installs the CRDs. @throws CliProblem if it would have to, and may not */
-  async #isApiDue(): Promise<boolean> {
+  /** @throws CliProblem if the cluster has no CRDs, and the user may not install them */
+  async #mustInstallCrds(): Promise<boolean> {
     const { client, namespace } = this.session;
     const state = await this.#readApiState();
     if (state === 'current' || state === 'later') return false;
     const lacking = await this.#rights.lacking(TO_INSTALL);
     if (lacking.length === 0) return true;
-    if (!this.#presences.some(({ is }) => is === 'impossible')) return false;
+    // Older CRDs may do, so only missing ones stop the command.
+    const hasNoCrds = this.#presences.some(({ is }) => is === 'impossible');
+    if (!hasNoCrds) return false;
     throw lacksRights(
       ['the cluster does not have the CRDs of Convoy', ...lacking],
       await commandsForAdministrator(client, namespace),

@@ -1,9 +1,18 @@
+// Follows the Releases that `apply` or `rollback` has written, and shows their progress until each is ready or has failed.
+//
+// Example: the controller accepts v2 in its dry run. The command then lists what v2 changes, and redraws the waves until v2 is ready. If the
+// dry run rejects v2, the command lists nothing, since nothing changes.
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { wantedVersion } from '../../api/version.ts';
-import { Follower, type Written } from '../../client/follow/follower.ts';
-import type { SyncState } from '../../client/follow/verdict.ts';
 import { CliProblem } from '../../client/base/problem.ts';
+import {
+  failedWith,
+  RolloutFollower,
+  type RolloutState,
+  type Written,
+} from '../../client/follow/rolloutFollower.ts';
+import { QUEUED, RUNNING } from '../../client/follow/verdict.ts';
 import { joinSections } from '../../client/lines/page.ts';
 import type { Hide } from '../../client/pods/hiding.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
@@ -20,7 +29,7 @@ import { frameOf, linesOf, type RolloutView } from './progress.ts';
 import { LOG_WIDTH } from './report.ts';
 import { failsCommand } from '../../engine/summary/reasons.ts';
 
-/** For a controller that nobody has seen. */
+/** How long the command waits for a first reaction if it has found no sign of a controller (ms). */
 const PATIENCE_MS = 15_000;
 
 /** How long the list of changes waits for the dry run of the controller (ms). */
@@ -53,7 +62,7 @@ export async function followRollouts(
 ): Promise<RolloutView[]> {
   const { io } = call;
   const { bell, signal } = run;
-  const sole = <T>(values: T[]): T | undefined => (new Set(values).size === 1 ? values[0] : undefined);
+
   const namespaces = [...new Set(written.map(({ release }) => release.metadata.namespace ?? ''))];
   const scope = {
     namespace: sole(namespaces),
@@ -71,7 +80,7 @@ export async function followRollouts(
   };
   return await followReleases(session, scope, { bell, signal, warn: warnTo(io) }, async (followed) => {
     try {
-      const first = await untilTested(followed, (now) => look(followed, now), { io, since });
+      const first = await untilDryRunsEnd(followed, (now) => look(followed, now), { io, since });
       for (const [index, view] of first.entries()) if (!isRejected(view)) written[index]?.announce?.();
       return await showProgress(call, {
         changed: followed.changed,
@@ -89,8 +98,13 @@ export async function followRollouts(
   });
 }
 
+/** The value that all have in common, if there is one. */
+function sole<T>(values: readonly T[]): T | undefined {
+  return new Set(values).size === 1 ? values[0] : undefined;
+}
+
 /** Waits until the controller has accepted or rejected each version, but not for long. */
-async function untilTested(
+async function untilDryRunsEnd(
   { changed }: Followed,
   look: (now: number) => Promise<RolloutView[]>,
   { io, since }: Pick<Invocation, 'io'> & { since: number },
@@ -98,12 +112,12 @@ async function untilTested(
   for (;;) {
     const views = await look(io.now().getTime());
     const leftMs = since + LIST_WAITS_MS - io.now().getTime();
-    if (leftMs <= 0 || views.every(isTested)) return views;
+    if (leftMs <= 0 || views.every(hasDryRunEnded)) return views;
     await changed(leftMs);
   }
 }
 
-function isTested({ release, state }: RolloutView): boolean {
+function hasDryRunEnded({ release, state }: RolloutView): boolean {
   if (state.phase !== 'running') return isOver(state);
   const { reason } = readinessOf(release);
   if (reason.startsWith('WaitingFor')) return true;
@@ -133,7 +147,7 @@ function linesOfAll(views: readonly RolloutView[], now: Date): Map<string, strin
 class Rollout {
   readonly causes: Causes;
   readonly #written: Begun;
-  readonly #follower: Follower;
+  readonly #follower: RolloutFollower;
   readonly #since: number;
   #controller: Run['controller'];
   #hasSeenOwnStatus = false;
@@ -142,7 +156,7 @@ class Rollout {
   constructor(written: Begun, { controller }: Run, since: number, causes: Causes) {
     this.causes = causes;
     this.#written = written;
-    this.#follower = new Follower(written, 'Spec');
+    this.#follower = new RolloutFollower(written);
     this.#controller = controller;
     this.#since = since;
     controller?.beforeRollback.set(storeKey(written.release), () => causes.readFinally());
@@ -162,17 +176,21 @@ class Rollout {
     return view;
   }
 
-  #stateOf(stored: Release | undefined, judged: Release | undefined, now: number): SyncState {
-    if (stored === undefined) return { phase: 'failed', why: 'the Release was deleted' };
+  #stateOf(stored: Release | undefined, judged: Release | undefined, now: number): RolloutState {
+    if (stored === undefined) return failedWith({ kind: 'Deleted' });
+    if (judged !== undefined) return this.#follower.see(judged, now);
     const { resourceVersion, generation = 0 } = this.#written.release.metadata;
-    const isTouched =
+    const hasBegun =
       stored.metadata.resourceVersion !== resourceVersion &&
       (stored.status?.observedGeneration ?? 0) >= generation;
-    if (judged === undefined) return { phase: isTouched ? 'running' : 'queued' };
-    return this.#follower.see(judged, now);
+    return hasBegun ? RUNNING : QUEUED;
   }
 
-  /** With `--local`, a stored status can be from an earlier command. */
+  /**
+   * The Release whose status decides. With `--local`, the stored status can be from an earlier command, so only one counts that the
+   * controller of this command has written.
+   * @returns undefined if that controller has written none yet
+   */
   async #toJudge(stored: Release): Promise<Release | undefined> {
     if (this.#controller === undefined) return stored;
     const { namespace = '', name } = stored.metadata;

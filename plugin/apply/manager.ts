@@ -1,3 +1,6 @@
+// Refuses a command that would change a Release against its manager: a parent, a set, another tool, or the Git repository that it follows.
+//
+// Example: `shop` follows a branch, and somebody runs `apply shop -f chart`. That would make it ignore new commits, so it needs `--force`.
 import { labelledOwner } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { sourceText } from '../../source/read/kinds.ts';

@@ -1,14 +1,18 @@
-// What `apply` and `rollback` show while they wait. It leaves the outcome to their report.
+// What `apply` and `rollback` show while they wait: a page that a terminal redraws, or the lines of a log. failure.ts tells the outcome.
+//
+// Example: wave 1 waits for a Deployment whose pods crash. The page shows the table of the waves, the crash, and when the version goes back.
 import type { Release } from '../../api/release.ts';
 import { fallbackVersion } from '../../api/version.ts';
+import type { RolloutState } from '../../client/follow/rolloutFollower.ts';
 import { rolloutDeadline } from '../../client/lines/deadline.ts';
 import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
+import { podCauseIn } from '../../engine/pods/podGroups.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { progressText, type SyncView, waitsFor, wavesOf } from '../release/syncPage.ts';
 import { waveLine, waveTable } from '../waves/page.ts';
-import { type Cause, causeIn } from './causes.ts';
+import type { Cause } from './causes.ts';
 import { versionName, withVersionNames } from './versionName.ts';
 import { failsCommand } from '../../engine/summary/reasons.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
@@ -18,6 +22,7 @@ import { isRolledBack } from '../../engine/objects/verdicts.ts';
 const QUIET_MS = 5_000;
 
 export interface RolloutView extends SyncView {
+  state: RolloutState;
   causes: readonly Cause[];
   advice?: string | undefined;
 }
@@ -53,20 +58,25 @@ export function linesOf(view: RolloutView, now: Date): [string, string][] {
     isRolledBack(release) || hasFailed(release) || isBeforeApply(release)
       ? []
       : wavesOf(release, inventory, now);
-  const isRunning = state.phase === 'running';
+
   const isSlow = now.getTime() - since >= QUIET_MS;
-  const isHeld = readinessOf(release).reason.startsWith('WaitingFor');
+  const isWaiting = readinessOf(release).reason.startsWith('WaitingFor');
+  // A wave `behind` a closed gate has not begun, and one that is `due` is about to.
   const shown = waves.filter(({ progress: { phase } }) => phase !== 'behind' && (isSlow || phase !== 'due'));
-  const lines: (readonly [string, string | undefined])[] = [
-    ...shown.map((wave) => [`wave ${wave.number}`, waveLine(wave)] as const),
-    ['release', isRunning && (isSlow || isHeld) ? waitsText(release) : undefined],
-    ...(isRunning ? causes : []).map(
-      ({ first }, at) => [`cause${at === 0 ? '' : ` ${at + 1}`}`, first] as const,
-    ),
-    ['rollout', isRunning ? nextStepText(release, (until) => `at ${timestamp(new Date(until))}`) : undefined],
-    ['try', isRunning && isSlow ? advice : undefined],
-  ];
-  return lines.flatMap(([about, text]) => (text === undefined ? [] : [[about, text]]));
+  const lines = shown.map((wave): [string, string] => [`wave ${wave.number}`, waveLine(wave)]);
+  if (state.phase === 'done') return lines;
+
+  const add = (subject: string, text: string | undefined): void => {
+    if (text !== undefined) lines.push([subject, text]);
+  };
+  if (isSlow || isWaiting) add('release', waitsText(release));
+  for (const [at, { first }] of causes.entries()) add(at === 0 ? 'cause' : `cause ${at + 1}`, first);
+  add(
+    'rollout',
+    nextStepText(release, (until) => `at ${timestamp(new Date(until))}`),
+  );
+  if (isSlow) add('try', advice);
+  return lines;
 }
 
 /** While a hook runs before the apply, the waves are those of the version before, and the deadline has not begun. */
@@ -81,16 +91,16 @@ function hasFailed(release: Release): boolean {
   return failsCommand(readinessOf(release).reason);
 }
 
-/** What the Release waits for, without what its pods say. */
+/** What the Release waits for. Lines about pods are left out, since the causes have them. */
 function waitsText(release: Release): string | undefined {
   const { status, reason } = readinessOf(release);
   if (status === 'True' || hasFailed(release) || (isRolledBack(release) && reason !== 'WaitingForHook'))
     return undefined;
   const lines = withVersionNames(release, waitsFor(release)).split('\n');
-  return lines.filter((line) => causeIn(line) === undefined).join('\n');
+  return lines.filter((line) => podCauseIn(line) === undefined).join('\n');
 }
 
-/** What happens next with the version. @param when says a time */
+/** What happens next with the version. @param when turns the deadline into words such as `in 2m` */
 function nextStepText(release: Release, when: (until: number) => string): string | undefined {
   const { rollout } = release.status ?? {};
   const fallback = fallbackVersion(release.status);

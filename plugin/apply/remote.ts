@@ -1,3 +1,7 @@
+// Makes `spec.source` from `--chart`, `--git` and the flags that refine them. What the flags do not name stays as it was.
+//
+// Example: a Release has the chart `shop` at 1.2.0, with a login. `--version 1.3.0` keeps the address and the login. `--chart` with the address
+// of a mirror keeps only the version, since a login must not be sent to another server.
 import { posix } from 'node:path';
 import { SHORT_COMMIT } from '../../engine/source/gitUrl.ts';
 import type { Content, Release, Source } from '../../api/release.ts';
@@ -10,7 +14,6 @@ import { fetchContent } from '../../client/render/fetchContent.ts';
 import type { Session } from '../../client/session/session.ts';
 import { withVerify, verifyIn } from '../../engine/source/signed.ts';
 
-/** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. A mirror keeps only the version. */
 export function remoteSource(flags: Flags, before: Source): Source {
   const source = addressedSource(flags, before);
   // If the new source cannot have verify, refuseChange asks for --force.
@@ -18,58 +21,69 @@ export function remoteSource(flags: Flags, before: Source): Source {
 }
 
 function addressedSource(flags: Flags, before: Source): Source {
-  const { git, branch, secretRef } = flags;
-  const secret = secretRef === undefined ? {} : { secretRef: { name: secretRef } };
-  if (flags.chart !== undefined && isArchiveUrl(flags.chart)) {
-    if ((flags.version ?? branch) !== undefined)
-      throw usageProblem('the address of an archive has no versions', 'remove --version and --branch');
-    const isSameHost = URL.parse(flags.chart)?.origin === URL.parse(before.http?.url ?? '')?.origin;
-    const known = isSameHost ? before.http?.secretRef : undefined;
-    return { http: { url: flags.chart, ...(known && { secretRef: known }), ...secret } };
-  }
-  const { chart, version, manifest } = withVersionSplit(flags);
-  const access = accessTo(chart, before);
-  if (manifest !== undefined && branch === undefined) return { oci: { ...manifest, ...access, ...secret } };
-  const isExact = version !== undefined && /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(version);
-  if (chart !== undefined || (git === undefined && before.chart !== undefined)) {
-    if (branch !== undefined) throw usageProblem('a chart has no branch', 'use --version');
-    const { version: exact, semver: range = '*', digest, ...kept } = chartAt(chart, before.chart);
-    const old = exact === undefined ? { semver: range } : { version: exact };
-    const wanted = version === undefined ? old : isExact ? { version } : { semver: version };
-    const pinned = digest !== undefined && (version ?? exact) === exact && { digest };
-    return {
-      chart: {
-        ...kept,
-        ...wanted,
-        ...pinned,
-        ...(access.secretRef && { secretRef: access.secretRef }),
-        ...(access.identity && { identity: access.identity }),
-        ...secret,
-      },
-    };
-  }
-  const repository = git === undefined || git === before.git?.url ? before.git : gitAt(git, before.git);
-  if (repository === undefined) {
-    if ((version ?? branch ?? secretRef) !== undefined)
-      throw usageProblem(
-        '--version, --branch and --secret-ref need a chart or a Git repository',
-        'add --chart or --git',
-      );
-    return before;
-  }
-  if (version !== undefined && branch !== undefined)
-    throw usageProblem('--version and --branch cannot be used together', 'remove one of them');
-  const ref = branch === undefined ? refOf(version) : { branch };
-  const { url, secretRef: known } = repository;
+  if (flags.chart !== undefined && isArchiveUrl(flags.chart))
+    return archiveSource(flags.chart, flags, before);
+  const address = withVersionSplit(flags);
+  if (address.manifest !== undefined && flags.branch === undefined)
+    return { oci: { ...address.manifest, ...accessTo(address.chart, before), ...loginOf(flags) } };
+  const isChart = address.chart !== undefined || (flags.git === undefined && before.chart !== undefined);
+  return isChart ? chartSource(address, flags, before) : gitSource(address.version, flags, before);
+}
+
+function loginOf({ secretRef }: Flags): { secretRef?: { name: string } } {
+  return secretRef === undefined ? {} : { secretRef: { name: secretRef } };
+}
+
+function archiveSource(url: string, flags: Flags, { http: before }: Source): Source {
+  if (flags.version !== undefined || flags.branch !== undefined)
+    throw usageProblem('the address of an archive has no versions', 'remove --version and --branch');
+  const isSameHost = URL.parse(url)?.origin === URL.parse(before?.url ?? '')?.origin;
+  const secretRef = isSameHost ? before?.secretRef : undefined;
+  return { http: { url, ...defined({ secretRef }), ...loginOf(flags) } };
+}
+
+function chartSource({ chart, version }: ChartAddress, flags: Flags, before: Source): Source {
+  if (flags.branch !== undefined) throw usageProblem('a chart has no branch', 'use --version');
+  const { version: oldVersion, semver: oldRange = '*', digest, ...place } = chartAt(chart, before.chart);
+  const oldChoice = oldVersion === undefined ? { semver: oldRange } : { version: oldVersion };
+  // A digest belongs to one version.
+  const keepsDigest = version === undefined || version === oldVersion;
+  const { secretRef, identity } = accessTo(chart, before);
   return {
-    git: {
-      ...(ref === undefined ? repository : { url, ...ref, ...(known && { secretRef: known }) }),
-      ...secret,
+    chart: {
+      ...place,
+      ...(version === undefined ? oldChoice : chartVersionOf(version)),
+      ...defined({ digest: keepsDigest ? digest : undefined, secretRef, identity }),
+      ...loginOf(flags),
     },
   };
 }
 
-/** How a chart was reached before, whether by a version or by a digest. */
+function chartVersionOf(version: string): { version: string } | { semver: string } {
+  const isExact = /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(version);
+  return isExact ? { version } : { semver: version };
+}
+
+function gitSource(version: string | undefined, flags: Flags, before: Source): Source {
+  const { git, branch, secretRef } = flags;
+  const repository = git === undefined || git === before.git?.url ? before.git : gitAt(git, before.git);
+  if (repository === undefined) {
+    if ((version ?? branch ?? secretRef) === undefined) return before;
+    throw usageProblem(
+      '--version, --branch and --secret-ref need a chart or a Git repository',
+      'add --chart or --git',
+    );
+  }
+  if (version !== undefined && branch !== undefined)
+    throw usageProblem('--version and --branch cannot be used together', 'remove one of them');
+  const ref = branch === undefined ? refOf(version) : { branch };
+  if (ref === undefined) return { git: { ...repository, ...loginOf(flags) } };
+  return {
+    git: { url: repository.url, ...ref, ...defined({ secretRef: repository.secretRef }), ...loginOf(flags) },
+  };
+}
+
+/** The settings with which the chart at this address was reached before. They are none if the address is new. */
 function accessTo(
   address: string | undefined,
   { chart, oci }: Source,
@@ -85,6 +99,7 @@ function isArchiveUrl(address: string): boolean {
 }
 
 interface ChartAddress extends Pick<Flags, 'chart' | 'version'> {
+  /** Given if the address ends with a digest. */
   manifest?: { url: string; digest: string };
 }
 
@@ -93,22 +108,26 @@ function withVersionSplit({ chart, version }: Flags): ChartAddress {
   const [, url, tag, digest] =
     /^(oci:\/\/.+\/[^/:@]+)(?::([\w.+-]+))?(?:@(sha256:\w+))?$/.exec(chart ?? '') ?? [];
   if (url === undefined) return { chart, version };
+  // A tag cannot have a plus sign, so helm pushes it as an underscore.
   const own = tag?.replace('_', '+');
-  if ((own ?? digest) !== undefined && (version ?? own) !== own)
+  const namesVersion = own !== undefined || digest !== undefined;
+  if (namesVersion && version !== undefined && version !== own)
     throw usageProblem('--chart and --version name different versions', 'remove one of them');
   return { chart: url, version: own ?? version, ...(digest !== undefined && { manifest: { url, digest } }) };
 }
 
+/** Which field of a Git source `--version` means. */
 function refOf(
   version: string | undefined,
 ): { commit: string } | { branch: string } | { semver: string } | { tag: string } | undefined {
   if (version === undefined) return undefined;
   if (/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(version)) return { commit: version };
-  // This field also finds a tag of that name.
+  // A short commit may also be the name of a tag. The field `branch` finds both.
   if (SHORT_COMMIT.test(version)) return { branch: version };
   return /[*<>=^~ |]|\.x\b/i.test(version) ? { semver: version } : { tag: version };
 }
 
+/** The chart at an address. It keeps all settings if the address is the same, and only the version if a chart of that name has moved. */
 function chartAt(address: string | undefined, before: Source['chart']): NonNullable<Source['chart']> {
   if (address === undefined && before !== undefined) return before;
   const [, url, name] = /^((?:https?|oci):\/\/.+)\/([^/:]+)\/?$/.exec(address ?? '') ?? [];
@@ -121,6 +140,7 @@ function chartAt(address: string | undefined, before: Source['chart']): NonNulla
   return url === before.url ? before : { url, name, ...versionIn(before) };
 }
 
+/** The repository at a new address. One with the same name counts as a mirror, and keeps the version. */
 function gitAt(url: string, before: Source['git']): NonNullable<Source['git']> {
   const nameIn = (address: string): string => posix.basename(address.replace(':', '/'), '.git');
   return before !== undefined && nameIn(url) === nameIn(before.url) ? { url, ...versionIn(before) } : { url };

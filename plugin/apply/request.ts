@@ -1,17 +1,23 @@
+// Stores a Release for `apply`, and decides whether it also needs a sync request. A request runs the hooks again, so the command makes one
+// only if the controller would not apply the present source by itself.
+//
+// Example: a second `apply` with the same files changes nothing, and requests nothing. But if the first one has failed in a hook, the
+// second one requests a sync, since the controller does not try that version again unasked.
 import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { formatSyncRequest, joinOrReplace, type Rerender } from '../../api/syncRequest.ts';
 import { hasRolloutFailed, isWantedVersion, wantedVersion } from '../../api/version.ts';
 import { handledIds, requestSync } from '../../client/act/sync.ts';
+import type { Written } from '../../client/follow/rolloutFollower.ts';
 import type { Session } from '../../client/session/session.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { isRunning } from '../../engine/hooks/running.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { hasAddress } from '../../engine/source/place.ts';
 import type { Inputs } from '../../engine/waves/inputs.ts';
-import type { Written } from '../../client/follow/follower.ts';
-import { hasSameInput, type Wanted } from './wanted.ts';
+import { hasSameInput } from './holds.ts';
+import type { Wanted } from './wanted.ts';
 import { isSameSpec, store } from './write.ts';
 import { parseDuration } from '../../api/duration.ts';
 import type { Flags } from '../cli/flags.ts';
@@ -22,18 +28,20 @@ import { policyOf } from '../../engine/objects/policy.ts';
 
 /** What the command knows about the source as it is now. */
 interface KnownInput {
+  /** Undefined if only the controller can render the Release. */
   renderRef: string | undefined;
   inputs: Inputs | undefined;
   /** The controller starts now, and so reads the source. */
   isFresh: boolean;
+  /** See triesAgain. The request is then a forced one. */
   retries: boolean;
   /** Asks for new random values. */
   rerender: Rerender | undefined;
 }
 
 /**
- * Whether a command tries a version again whose rollout has failed. A pipeline that is run again cannot add `--retry`, and one that always
- * passes it must not skip the dry run of another version.
+ * Whether the command tries a failed version again. `--wait` and a new deadline count as `--retry`, since a pipeline that is run again
+ * cannot add a flag. Only the same version is forced, since force would skip the dry run of another one.
  */
 export function triesAgain(
   { release, live }: Wanted,
@@ -41,72 +49,90 @@ export function triesAgain(
   { retry, wait, deadlineMs }: Pick<Flags, 'retry' | 'wait' | 'deadlineMs'>,
 ): boolean {
   if (live === undefined) return false;
-  const { rollout, hooks = [] } = live.status ?? {};
-  const attempted = wantedVersion(live.status);
-  const isEnded = hasRolloutFailed(rollout);
-  // Without a failure policy, only the reason or a Job says that the version has failed.
-  const isUnstored = attempted?.failure?.stage === 'Store';
-  const isStuck =
-    retry && (needsForce(readinessOf(live).reason) || failedJobOf(live) !== undefined || isUnstored);
-  const failed = isEnded ? rollout : isStuck && !hooks.some(isRunning) ? attempted : undefined;
+  const failed = failedVersionOf(live, retry);
   // Force would stop a migration that has outlasted its timeout.
-  if (failed === undefined || hooks.some(({ runsOn }) => runsOn)) return false;
-  const isSame = renderRef === undefined ? hasSameInput(release, live) : renderRef === failed.renderRef;
-  const before = deadlineMs === undefined ? persistentDeadline(live) : live.spec.healthAssessment?.deadline;
-  const hasOtherDeadline =
-    parseDuration(release.spec.healthAssessment?.deadline ?? '') !== parseDuration(before ?? '');
-  return isSame && (retry || wait || hasOtherDeadline);
+  const isHookAtWork = live.status?.hooks?.some(({ runsOn }) => runsOn) === true;
+  if (failed === undefined || isHookAtWork) return false;
+  const isSameVersion =
+    renderRef === undefined ? hasSameInput(release, live) : renderRef === failed.renderRef;
+  const oldDeadline =
+    deadlineMs === undefined ? persistentDeadline(live) : live.spec.healthAssessment?.deadline;
+  const hasNewDeadline =
+    parseDuration(release.spec.healthAssessment?.deadline ?? '') !== parseDuration(oldDeadline ?? '');
+  return isSameVersion && (retry || wait || hasNewDeadline);
 }
 
-/** Stores a Release. Requests a sync only if the controller would not apply the present source without one, since that runs the hooks again. */
+/** @param isRetry with `--retry`, a version also counts that is stuck without a failed rollout, as in a Release without a failure policy */
+function failedVersionOf(live: Release, isRetry: boolean): { renderRef?: string | undefined } | undefined {
+  const { rollout, hooks = [] } = live.status ?? {};
+  if (hasRolloutFailed(rollout)) return rollout;
+  if (!isRetry || hooks.some(isRunning)) return undefined;
+  const wanted = wantedVersion(live.status);
+  const isStuck =
+    needsForce(readinessOf(live).reason) ||
+    failedJobOf(live) !== undefined ||
+    wanted?.failure?.stage === 'Store';
+  return isStuck ? wanted : undefined;
+}
+
 export async function storeAndRequest(session: Session, wanted: Wanted, known: KnownInput): Promise<Written> {
   const { release, live } = wanted;
   const { metadata, spec } = release;
-  if (spec.suspend === true || spec.pin !== undefined)
-    return { release: await store(session.client, wanted) };
+  const isHeld = spec.suspend === true || spec.pin !== undefined;
+  if (isHeld) return { release: await store(session.client, wanted) };
+
   const request = {
     id: randomUUID(),
     force: known.retries,
     ...(known.rerender && { rerender: known.rerender }),
   };
   const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), request);
-  if ('join' in decision || (!known.rerender && (sameJson(spec, live?.spec) || !needsFetch(release, known))))
-    return await requestIfNeeded(session, { stored: await store(session.client, wanted), live }, known);
-  // In the same write, or the new spec is applied with an old revision first.
-  const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };
-  const requested = { ...release, metadata: { ...metadata, annotations } };
-  return { release: await store(session.client, { ...wanted, release: requested }), request: request.id };
+  // In a separate write, the request would come too late: the controller would first apply the new spec with an old revision.
+  const isNeededWithSpec =
+    Boolean(known.rerender) || (!sameJson(spec, live?.spec) && needsFetch(release, known));
+  if (isNeededWithSpec && 'write' in decision) {
+    const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };
+    const requested = { ...release, metadata: { ...metadata, annotations } };
+    return { release: await store(session.client, { ...wanted, release: requested }), request: request.id };
+  }
+
+  const stored = await store(session.client, wanted);
+  if (!needsRequest(stored, live, known)) {
+    const isOtherRender = !isWantedVersion(stored.status, known.renderRef);
+    return {
+      release: stored,
+      hasUnreadInput: isSameSpec(stored, live) && isOtherRender && hasOtherInputs(stored, known),
+    };
+  }
+  const inNamespace = { ...session, namespace: stored.metadata.namespace ?? '' };
+  const asked = await requestSync(inNamespace, metadata.name, { force: known.retries });
+  return { release: asked.release, request: asked.request.id };
 }
 
-/** Whether the controller may have a revision from before the last push, also for another Release. */
+/** Whether the controller may still have a revision of a remote source from before the last push. */
 function needsFetch({ spec, status }: Release, { renderRef, isFresh }: KnownInput): boolean {
   const sources = [spec.source, spec.content?.helm?.valuesSource ?? {}];
-  const isKnown = renderRef !== undefined && isWantedVersion(status, renderRef);
-  return !isFresh && !isKnown && sources.some(hasAddress);
+  const hasThisRender = renderRef !== undefined && isWantedVersion(status, renderRef);
+  return !isFresh && !hasThisRender && sources.some(hasAddress);
 }
 
-async function requestIfNeeded(
-  session: Session,
-  { stored, live }: { stored: Release; live: Release | undefined },
-  known: KnownInput,
-): Promise<Written> {
-  const { metadata, spec, status = {} } = stored;
-  const isSame = isSameSpec(stored, live);
+/** @param live the Release before the command has stored it */
+function needsRequest(stored: Release, live: Release | undefined, known: KnownInput): boolean {
+  if (known.retries) return true;
+  const isSpecUnchanged = isSameSpec(stored, live);
+  const isRenderUnchanged = isWantedVersion(stored.status, known.renderRef);
   const { reason } = readinessOf(live ?? stored);
-  const isOtherRender = !isWantedVersion(status, known.renderRef);
-  const isManual = policyOf({ spec }).isManual && (!isSame || isOtherRender || reason === 'WaitingForSync');
-  // A suspension hides the failure that `--atomic` has ended with.
+
+  // In manual mode, each new version needs a request.
+  const hasNewVersion = !isSpecUnchanged || !isRenderUnchanged || reason === 'WaitingForSync';
+  if (policyOf({ spec: stored.spec }).isManual && hasNewVersion) return true;
+
+  // A failed version is tried again only on request. A suspension hides the failure that `--atomic` has ended with.
   const mayHaveFailed = (failsCommand(reason) && !needsForce(reason)) || live?.spec.suspend === true;
-  const hasFailed = mayHaveFailed && (isSame || !isOtherRender);
-  const force = known.retries;
-  if (!force && !isManual && !hasFailed && !(isSame && needsFetch(stored, known)))
-    return { release: stored, hasUnreadInput: isSame && isOtherRender && hasOtherInputs(stored, known) };
-  const { release, request } = await requestSync(
-    { ...session, namespace: metadata.namespace ?? '' },
-    metadata.name,
-    { force },
-  );
-  return { release, request: request.id };
+  if (mayHaveFailed && (isSpecUnchanged || isRenderUnchanged)) return true;
+
+  // Without a new spec, the controller would fetch the source only at its next interval.
+  return isSpecUnchanged && needsFetch(stored, known);
 }
 
 function hasOtherInputs({ status }: Release, { inputs = {} }: KnownInput): boolean {

@@ -1,3 +1,7 @@
+// Moves secret values of the `--set` flags out of the Release, which the role `view` can read (docs/guides/apply.md, "Passwords").
+//
+// Example: of `--set replicas=2,auth.password=hunter2`, the Release keeps `replicas=2`. The password is uploaded as a Secret, and an entry
+// of `valuesFrom` puts it back at `auth.password`.
 import type { KubeObject } from '../../api/object.ts';
 import {
   assignment,
@@ -11,81 +15,119 @@ import {
 } from '../../engine/chart/assignments.ts';
 import { type Leaf, leavesBelow } from '../../engine/chart/secretAssignments.ts';
 import { secretsIn, withValuesAt } from '../../engine/import/secrets.ts';
+import { withLists } from './setFlags.ts';
 import { isUploadedValue, type Uploader } from './uploads.ts';
-import { type Helm, withLists, withValuesFrom } from './values.ts';
+import { type Helm, withValuesFrom } from './values.ts';
 
-// Moves secret values of the `--set` flags out of the Release, which the role `view` can read (docs/guides/apply.md, "Passwords").
-
+/** What tells a secret value from others, apart from the name of its key. */
 export interface Suspicion {
   /** The values that the Release has had. What was in a Secret stays there. */
   before: Helm | undefined;
   /** The values in the file of the Release, which stay as they are written. */
   written: Helm | undefined;
+  /** Whether a value ends up in a Secret of the render. */
   reachesSecret?: ((value: string) => boolean) | undefined;
 }
 
-const pathOf = (steps: Leaf[0]): string => assignment(steps, '').slice(0, -1);
+/** A value that moves to a Secret. */
+interface Moved {
+  targetPath: string;
+  text: string;
+  /** If false, helm parses the text as it parses the value of `--set`. */
+  literal: boolean;
+}
+
+/** One `path=value` of a flag. `text` is how the user has written it. */
+interface Assignment {
+  text: string;
+  path: string;
+  value: unknown;
+}
+
+/** Judges the leaves of the values: their texts and numbers, each with its path. */
+interface Judge {
+  isSecret: (leaf: Leaf) => boolean;
+  /** False if a later flag replaces the value, so that it can be dropped. */
+  isInEffect: (leaf: Leaf) => boolean;
+}
 
 export function withoutSecretSets(
   uploader: Uploader,
   helm: Helm,
-  { before, written, reachesSecret }: Suspicion,
+  suspicion: Suspicion,
 ): { helm: Helm; uploads: KubeObject[] } {
-  const values = withAssignments({}, flagsOf(helm)) ?? {};
-  const final = new Map(leavesBelow(values).map(([steps, value]) => [pathOf(steps), value]));
-  const known = new Set([
-    // A later flag can replace a password, or give it its name, as in `env[0].name`.
-    ...[values, ...flagsOf(helm).map((flag) => withAssignments({}, [flag]))]
-      .flatMap((one) => secretsIn(one, { showsSecrets: false }))
-      .map((steps) => pathOf([...steps])),
+  const judge = judgeOf(helm, suspicion);
+  const movedByPath = new Map<string, Moved>();
+  const sets = SET_FIELDS.map((field) => {
+    const flag = SET_FLAGS[field];
+    const kept = helm[field]?.flatMap((argument) => {
+      if (suspicion.written?.[field]?.includes(argument) === true) return argument;
+      const assignments = assignmentsOf(flag + argument) ?? [];
+      const parts = assignments.map((one) => separate(flag, one, judge));
+      for (const moved of parts.flatMap((part) => part.moved)) movedByPath.set(moved.targetPath, moved);
+      const isUnchanged = parts.every((part, at) => part.kept === assignments[at]?.text);
+      return isUnchanged ? argument : parts.flatMap((part) => part.kept ?? []);
+    });
+    return [field, kept];
+  });
+  return withValuesFrom(uploader, withLists(helm, Object.fromEntries(sets) as Helm), [
+    ...movedByPath.values(),
+  ]);
+}
+
+function judgeOf(helm: Helm, { before, reachesSecret }: Suspicion): Judge {
+  const flags = flagsOf(helm);
+  const values = withAssignments({}, flags) ?? {};
+  const inEffect = new Map(leavesBelow(values).map(([steps, value]) => [pathOf(steps), value]));
+  // The flags are judged together, since one can name another's value, as `env[0].name=PASSWORD` does. Each is also judged alone, since a
+  // later one can replace a password that the Release would still show.
+  const judged = [values, ...flags.map((flag) => withAssignments({}, [flag]))];
+  const secretPaths = new Set([
+    ...judged.flatMap((one) => secretsIn(one, { showsSecrets: false })).map((steps) => pathOf([...steps])),
     ...(before?.valuesFrom ?? []).filter(isUploadedValue).map(({ targetPath }) => targetPath),
   ]);
-  // A fraction is no password, and would come back from a Secret as a text.
-  const isSecret = ([steps, value]: Leaf): boolean =>
-    value !== '' &&
-    (typeof value === 'string' || Number.isInteger(value)) &&
-    (known.has(pathOf(steps)) || reachesSecret?.(String(value)) === true);
-  const moved = new Map<string, { text: string; targetPath: string; literal: boolean }>();
-
-  const withoutSecrets = (
-    flag: string,
-    { text, path, value }: { text: string; path: string; value: unknown },
-  ): string[] => {
-    const above = stepsOf(path);
-    const secrets = leavesBelow(value, above).filter(isSecret);
-    if (secrets.length === 0) return [text];
-    const effective = secrets.filter(([steps, one]) => final.get(pathOf(steps)) === one);
-    if (flag !== SET_FLAGS.setJson && typeof value !== 'string') {
-      // helm reads a number or a list as it was written.
-      const given = partsOfFlag(flag + text)[1];
-      if (effective.length > 0)
-        moved.set(path, {
-          targetPath: path,
-          text: flag === SET_FLAGS.set ? given : `"${given}"`,
-          literal: false,
-        });
-      return [];
-    }
-    for (const [steps, one] of effective)
-      moved.set(pathOf(steps), {
-        targetPath: pathOf(steps),
-        text: String(one),
-        literal: typeof one === 'string',
-      });
-    const places = secrets.map(([steps]) => steps.slice(above.length));
-    return typeof value === 'object'
-      ? [`${path}=${JSON.stringify(withValuesAt(value, places, () => ''))}`]
-      : [];
+  return {
+    isSecret: ([steps, value]) =>
+      mayBePassword(value) && (secretPaths.has(pathOf(steps)) || reachesSecret?.(String(value)) === true),
+    isInEffect: ([steps, value]) => inEffect.get(pathOf(steps)) === value,
   };
+}
 
-  const sets = SET_FIELDS.map((field) => [
-    field,
-    helm[field]?.flatMap((text) => {
-      const all =
-        written?.[field]?.includes(text) === true ? [] : (assignmentsOf(SET_FLAGS[field] + text) ?? []);
-      const left = all.flatMap((one) => withoutSecrets(SET_FLAGS[field], one));
-      return all.every((one, at) => one.text === left[at]) ? text : left;
-    }),
-  ]);
-  return withValuesFrom(uploader, withLists(helm, Object.fromEntries(sets) as Helm), [...moved.values()]);
+/** A fraction is no password, and would come back from a Secret as a text. */
+function mayBePassword(value: unknown): boolean {
+  return value !== '' && (typeof value === 'string' || Number.isInteger(value));
+}
+
+/** @returns `kept`: what the Release still shows of the assignment, if anything */
+function separate(
+  flag: string,
+  { text, path, value }: Assignment,
+  judge: Judge,
+): { kept?: string; moved: Moved[] } {
+  const above = stepsOf(path);
+  const secrets = leavesBelow(value, above).filter(judge.isSecret);
+  if (secrets.length === 0) return { kept: text, moved: [] };
+  const needed = secrets.filter(judge.isInEffect);
+
+  // A number or a list of `--set` moves as a whole and as it was written, so that helm gives it the same type.
+  if (flag !== SET_FLAGS.setJson && typeof value !== 'string') {
+    const [, given] = partsOfFlag(flag + text);
+    const whole = { targetPath: path, text: flag === SET_FLAGS.set ? given : `"${given}"`, literal: false };
+    return { moved: needed.length === 0 ? [] : [whole] };
+  }
+
+  const moved = needed.map(([steps, one]) => ({
+    targetPath: pathOf(steps),
+    text: String(one),
+    literal: typeof one === 'string',
+  }));
+  if (typeof value !== 'object') return { moved };
+  // A map or a list of `--set-json` stays, with empty texts in the places of its secrets.
+  const places = secrets.map(([steps]) => steps.slice(above.length));
+  return { kept: `${path}=${JSON.stringify(withValuesAt(value, places, () => ''))}`, moved };
+}
+
+/** A path as `--set` writes it: an assignment without its `=`. */
+function pathOf(steps: Leaf[0]): string {
+  return assignment(steps, '').slice(0, -1);
 }

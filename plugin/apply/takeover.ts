@@ -1,4 +1,7 @@
 // The refusal of `apply` to take what is not its own (docs/guides/apply.md, "When apply refuses").
+//
+// Example: the chart has the ConfigMap `settings`, which exists and belongs to the Helm release `billing`. The command fails, unless
+// `--take-ownership` is given. If the ConfigMap belongs to the Helm release that the Release takes over, no flag is needed.
 import { describe, groupOf, isNamespace, keyString, type KubeObject } from '../../api/object.ts';
 import { isOwnedByAnother } from '../../api/ownership.ts';
 import { count, firstLines } from '../../api/text.ts';

@@ -1,26 +1,23 @@
+// Puts the values of a command into the Release (docs/guides/apply.md, "Values"). They replace those of an earlier command, unless
+// `--reuse-values` is given, and they are added to those of a Release in a file.
+//
+// Example: `--values prod.yaml --set replicas=3 --set-file key=tls.key` gives an upload with `prod.yaml`, an entry of `helm.set`, and an entry of
+// `helm.valuesFrom` whose upload has the key. Files never stand in the Release itself, since they often have passwords.
 import { basename } from 'node:path';
 import { ROLLBACK_PIN } from '../../api/annotations.ts';
-import type { KubeObject, ObjectMeta } from '../../api/object.ts';
+import type { KubeObject } from '../../api/object.ts';
 import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import {
-  assignmentsOf,
-  fieldByField,
-  flagsOf,
-  SET_FIELDS,
-  SET_FLAGS,
-  stepsOf,
-} from '../../engine/chart/assignments.ts';
+import { flagsOf, SET_FIELDS } from '../../engine/chart/assignments.ts';
 import { textOf } from '../../engine/chart/chart.ts';
-import { merge, merged, readRecord } from '../../engine/chart/helmRecord.ts';
-import { jsonAsYaml } from '../../engine/objects/canonical.ts';
-import { isMap, omit, sameJson } from '../../engine/objects/value.ts';
-import { isReplaced } from '../../engine/render/chartValues.ts';
+import { merge, merged } from '../../engine/chart/helmRecord.ts';
+import { omit, sameJson } from '../../engine/objects/value.ts';
 import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { helmRecordOf } from '../../source/chart/helmRecords.ts';
+import { OF_HELM } from './reusedValues.ts';
+import { mergingMaps, withLists, withoutReplaced, withSets } from './setFlags.ts';
 import { fetchSecrets } from '../../source/read/secrets.ts';
 import { filesOf } from '../../source/read/unpack.ts';
 import type { Flags } from '../cli/flags.ts';
@@ -34,13 +31,9 @@ import {
   sourceOf,
   type Uploader,
 } from './uploads.ts';
-import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
-import { contentTypeOf } from '../../engine/source/contentType.ts';
-import { VALUE_FIELDS, valuesOfVersion, versionBehindSpec } from '../../engine/status/versionValues.ts';
 import { isRolledBack } from '../../engine/objects/verdicts.ts';
 
 export type Helm = NonNullable<Content['helm']>;
-type SetField = (typeof SET_FIELDS)[number];
 
 export interface ValuesInput {
   /** The Release in the files. */
@@ -60,51 +53,6 @@ export function namesValues({ flags, named }: ValuesInput): boolean {
   return [named.values, named.literals, flagsOf(flags)].flat().length > 0;
 }
 
-const OF_HELM = 'values-of-helm.json';
-
-/** The values of the Helm release that a new Release takes over, if `helm upgrade` with these flags would keep them. @throws SourceError */
-export async function valuesOfHelm(
-  { name, namespace = '' }: ObjectMeta,
-  input: ValuesInput,
-): Promise<TextFile | undefined> {
-  const { flags, named, client } = input;
-  const keeps = !flags.resetValues && (flags.reuseValues || !namesValues(input));
-  if (client === undefined || !keeps || named.values[0]?.path === OF_HELM) return undefined;
-  const record = await helmRecordOf({ client }, { releaseName: name, namespace });
-  const { config } = (record && readRecord(record.data)) ?? {};
-  return isMap(config) && Object.keys(config).length > 0
-    ? { path: OF_HELM, text: jsonAsYaml(config) }
-    : undefined;
-}
-
-/** With `--reuse-values`, a command starts from the values of the version that runs. @throws CliProblem if they are not recorded */
-export function withRunningValues(live: Release, { flags }: ValuesInput): ReleaseSpec {
-  const { metadata, spec, status } = live;
-  const version =
-    flags.reuseValues && !flags.resetValues && contentTypeOf(spec) === 'helm'
-      ? versionBehindSpec(live)
-      : undefined;
-  if (version === undefined) return spec;
-  // Those of version 0 are in the record of Helm.
-  const values = version.revision === BEFORE_TAKEOVER ? {} : valuesOfVersion(version);
-  if (values !== undefined)
-    return {
-      ...spec,
-      content: { ...spec.content, helm: { ...omit(spec.content?.helm ?? {}, ...VALUE_FIELDS), ...values } },
-    };
-  if (spec.pin === undefined && status?.rollout?.state !== 'RolledBack') return spec;
-  throw new CliProblem(
-    `--reuse-values would undo the rollback of Release ${metadata.name}, so nothing was changed`,
-    {
-      why: [
-        'the values of the version that runs are not recorded, and the Release has those of the version that was taken back',
-      ],
-      hints: ['give all values once, without --reuse-values'],
-    },
-  );
-}
-
-/** Values replace those of an earlier command, and are added to those of a Release in the files (docs/guides/apply.md, "Values"). */
 export async function withValues(
   release: Release,
   given: ValuesInput,
@@ -116,21 +64,15 @@ export async function withValues(
   const before = spec.content?.helm ?? {};
   const bare = withoutValues(before);
   const hasValues = JSON.stringify(bare) !== JSON.stringify(before);
-  if (!namesValues(input) && !(flags.resetValues && hasValues)) {
-    const whose =
-      (spec.pin && release.metadata.annotations?.[ROLLBACK_PIN]) !== undefined || isRolledBack(release)
-        ? 'the values of the version that was rolled back'
-        : 'its earlier values';
+  const changesValues = namesValues(input) || (flags.resetValues && hasValues);
+  if (!changesValues) {
     const isSurprising = hasValues && written === undefined && !flags.reuseValues;
-    return {
-      spec,
-      uploads: [],
-      notes: isSurprising ? [`it keeps ${whose}; --reset-values removes them`] : [],
-    };
+    return { spec, uploads: [], notes: isSurprising ? [keptValuesNote(release)] : [] };
   }
   // As in helm, --reset-values wins.
   const keeps = !flags.resetValues && (written !== undefined || flags.reuseValues);
-  const filed = await withFiles(uploader, keeps ? withoutReplaced(before, input) : bare, input);
+  const kept = keeps ? withoutReplaced(before, input) : bare;
+  const filed = await withFiles(uploader, kept, input);
   const { helm, uploads } = withLiterals(uploader, withSets(filed.helm, input), input);
   const isOverridden = named.values.length > 0 && helm.valuesSource !== undefined && hasValuesFrom(helm);
   return {
@@ -145,16 +87,22 @@ export async function withValues(
   };
 }
 
-/** helm merges the maps of a command with the values that it reuses. */
-function mergingMaps(input: ValuesInput): ValuesInput {
-  const { flags } = input;
-  if (!flags.reuseValues || flags.resetValues) return input;
-  return {
-    ...input,
-    flags: { ...flags, setJson: flags.setJson.flatMap(fieldByField).map(({ text }) => text) },
-  };
+function keptValuesNote(release: Release): string {
+  const hasRollbackPin =
+    release.spec.pin !== undefined && release.metadata.annotations?.[ROLLBACK_PIN] !== undefined;
+  const whose =
+    hasRollbackPin || isRolledBack(release)
+      ? 'the values of the version that was rolled back'
+      : 'its earlier values';
+  return `it keeps ${whose}; --reset-values removes them`;
 }
 
+/** With `-o yaml` or `-o json`, the Release is only printed. It can then name no upload, and has all values itself. */
+function isPrinted(flags: Flags): boolean {
+  return flags.output !== 'table';
+}
+
+/** Whether an entry of `valuesFrom` has a whole file of values. Such an entry overrides the values files. */
 function hasValuesFrom({ valuesFrom = [] }: Helm): boolean {
   return valuesFrom.some(({ targetPath }) => targetPath === undefined);
 }
@@ -164,82 +112,24 @@ function withoutValues(helm: Helm): Helm {
   return withLists(others, { valuesFrom: helm.valuesFrom?.filter((one) => !isUploadedValue(one)) });
 }
 
-/** helm reads its flags kind by kind, and all of them after the files. So an earlier one would win over the new value. */
-function withoutReplaced(helm: Helm, { flags, named }: ValuesInput): Helm {
-  const assigned = flagsOf(flags).flatMap((flag) => assignmentsOf(flag) ?? []);
-  const texts = named.values.map(({ text }) => text);
-  const stays = (path: string, value?: unknown): boolean =>
-    !isReplaced(`--set=${path}=`, texts) &&
-    !isWithin(path, [...assigned, ...named.literals]) &&
-    (isMap(value) || !assigned.some((one) => one.path.startsWith(`${path}.`)));
-  // A new file replaces only its own fields of a map. A field whose value is in a Secret is empty here.
-  const inSecrets = new Set(helm.valuesFrom?.filter(isUploadedValue).map(({ targetPath }) => targetPath));
-  const setJson = (helm.setJson ?? []).flatMap((argument) =>
-    assignmentsOf(SET_FLAGS.setJson + argument)?.some(({ path }) => isReplaced(`--set=${path}=`, texts)) ===
-    true
-      ? fieldByField(argument).flatMap(({ path, text }) => (inSecrets.has(path) ? [] : text))
-      : argument,
-  );
-  const valuesFrom = helm.valuesFrom?.filter(
-    (one) => !isUploadedValue(one) || one.targetPath === undefined || stays(one.targetPath),
-  );
-  return withLists(helm, { ...setsThatStay({ ...helm, setJson }, stays), valuesFrom });
-}
-
-function isWithin(path: string, others: readonly { path: string }[]): boolean {
-  const steps = stepsOf(path);
-  return others.some((other) => stepsOf(other.path).every((step, at) => step === steps[at]));
-}
-
-function setsThatStay(
-  helm: Partial<Record<SetField, readonly string[]>>,
-  stays: (path: string, value: unknown) => boolean,
-): Helm {
-  const sets = SET_FIELDS.map((field) => [
-    field,
-    helm[field]?.flatMap((text) => {
-      const all = assignmentsOf(SET_FLAGS[field] + text) ?? [];
-      const left = all.filter(({ path, value }) => stays(path, value));
-      return left.length === all.length ? text : left.map((one) => one.text);
-    }),
-  ]);
-  return Object.fromEntries(sets) as Helm;
-}
-
-/** Replaces lists, and leaves out empty ones. */
-export function withLists(helm: Helm, lists: Partial<Record<keyof Helm, unknown>>): Helm {
-  const fields = Object.entries({ ...helm, ...lists });
-  return Object.fromEntries(
-    fields.filter(([, value]) => value !== undefined && !(Array.isArray(value) && value.length === 0)),
-  );
-}
-
-/** In helm, `--set-file` and `--set-literal` win, whereas `valuesFrom`, where they go, is weaker than `set`. */
-function withSets(helm: Helm, { flags, named }: ValuesInput): Helm {
-  const added = setsThatStay(flags, (path) => !isWithin(path, named.literals));
-  return withLists(
-    helm,
-    Object.fromEntries(SET_FIELDS.map((field) => [field, [...(helm[field] ?? []), ...(added[field] ?? [])]])),
-  );
-}
-
+/** Adds the files of `--values`, each with a number before its name, since two files can have the same name. */
 async function withFiles(
-  release: Uploader,
+  uploader: Uploader,
   helm: Helm,
   { flags, named, client }: ValuesInput,
 ): Promise<Valued> {
   if (named.values.length === 0) return { helm, uploads: [] };
-  if (flags.output !== 'table') {
+  if (isPrinted(flags)) {
     for (const { path, text } of named.values) refuseEncryptedValues(path, text);
     const values = merge(helm.values ?? {}, merged(named.values.map(({ text }) => text)));
     return { helm: { ...helm, values }, uploads: [] };
   }
-  // Values files are the weakest, so they could not change what `import` has put into a Secret.
+  // `import` puts values into `valuesFrom`, which a values file could not override. So the new files become later entries of that list.
   if (hasValuesFrom(helm) && helm.values === undefined && !named.values.some(({ text }) => isEncrypted(text)))
-    return withValuesFrom(release, helm, named.values);
+    return withValuesFrom(uploader, helm, named.values);
   const earlier = await uploadedFiles(
     helm,
-    client && { client, namespace: release.metadata.namespace ?? '' },
+    client && { client, namespace: uploader.metadata.namespace ?? '' },
   );
   const files = [
     ...earlier.filter((one) => !named.values.some(({ text }) => text === one.text)),
@@ -248,7 +138,7 @@ async function withFiles(
     path: `${index + 1}-${isPipe(path) ? 'pipe' : basename(path)}`,
     content: text,
   }));
-  const uploads = secretsOf(release, files);
+  const uploads = secretsOf(uploader, files);
   const valuesFiles = files.map(({ path }) => ({ path }));
   return { helm: { ...helm, valuesSource: sourceOf(uploads), valuesFiles }, uploads };
 }
@@ -260,10 +150,8 @@ async function uploadedFiles(
 ): Promise<TextFile[]> {
   if ((values ?? valuesFiles ?? valuesSource) === undefined) return [];
   const names = valuesSource?.secret?.names ?? [];
-  const stored =
-    place && values === undefined && names.every(isUploadedSource)
-      ? await filesOf(await fetchSecrets(names, place))
-      : [];
+  const areAllUploaded = values === undefined && names.every(isUploadedSource);
+  const stored = place !== undefined && areAllUploaded ? await filesOf(await fetchSecrets(names, place)) : [];
   const files = (valuesFiles ?? []).flatMap(({ path }) => stored.filter((file) => file.path === path));
   if (files.length === 0 || files.length !== valuesFiles?.length)
     throw new CliProblem('--values cannot be added to a Release whose file has values', {
@@ -272,26 +160,27 @@ async function uploadedFiles(
   return files.map((file) => ({ path: file.path.replace(/^\d+-/, ''), text: textOf(file) }));
 }
 
-/** A printed Release can name no upload, so it has the texts themselves. */
-function withLiterals(release: Uploader, helm: Helm, { flags, named: { literals } }: ValuesInput): Valued {
-  if (flags.output !== 'table') {
+/** Adds the texts of `--set-file` and `--set-literal`. */
+function withLiterals(uploader: Uploader, helm: Helm, { flags, named: { literals } }: ValuesInput): Valued {
+  if (isPrinted(flags)) {
     const texts = literals.map(({ path, text }) => `${path}=${text.replaceAll(/[,{\\]/g, '\\$&')}`);
     return { helm: withLists(helm, { setString: [...(helm.setString ?? []), ...texts] }), uploads: [] };
   }
   return withValuesFrom(
-    release,
+    uploader,
     helm,
     literals.map(({ path, text }) => ({ targetPath: path, text })),
   );
 }
 
+/** Uploads each text as a Secret, and adds an entry of `valuesFrom` for it. Without `targetPath`, the text is a whole file of values. */
 export function withValuesFrom(
-  release: Uploader,
+  uploader: Uploader,
   helm: Helm,
   texts: readonly { text: string; targetPath?: string; literal?: boolean }[],
 ): Valued {
   const added = texts.map(({ text, targetPath, literal = true }) => {
-    const secret = secretOfValue(release, text);
+    const secret = secretOfValue(uploader, text);
     const place = targetPath !== undefined && { targetPath, literal };
     return { secret, entry: { kind: 'Secret', name: secret.metadata.name, key: 'value', ...place } };
   });

@@ -1,10 +1,15 @@
+// Writes a Release and its uploads, without overwriting what somebody else has changed.
+//
+// Example: the controller writes the status between the command's read and its write. That conflict is harmless, so the command writes again.
+// If somebody has changed the spec instead, the command fails.
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ApiError, isAlreadyExists, isConflict, isUnserved, unless } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { findUploads, removeUploads, settleUploads, upload, uploadNames } from './uploads.ts';
+import { findUploads, removeUploads, settleUploads, upload } from './storedUploads.ts';
+import { uploadNames } from './uploads.ts';
 import { APPLY_MANAGER, type Wanted } from './wanted.ts';
 import { explain } from '../../client/base/explain.ts';
 import { SOURCE_LABEL } from '../../api/annotations.ts';
@@ -31,6 +36,7 @@ export async function store(client: KubeClient, { release, live, uploads }: Want
     const [cleanup] = await Promise.allSettled([
       removeUnused(client, release, { existing, isRejected: error instanceof Rejected }),
     ]);
+    // The uploads of a Release that exists have an owner, and its next command removes them.
     if (cleanup.status === 'fulfilled' || live !== undefined) throw error;
     const { message, why, hints } = explain(error);
     const { name, namespace = '' } = release.metadata;
@@ -46,17 +52,17 @@ export async function store(client: KubeClient, { release, live, uploads }: Want
   }
 }
 
-/** Removes what a failed command has uploaded. Unless its write was rejected, a Release that exists may name these uploads. */
+/** Removes what a failed command has uploaded. */
 async function removeUnused(
   client: KubeClient,
   release: Release,
   { existing, isRejected }: { existing: readonly KubeObject[]; isRejected: boolean },
 ): Promise<void> {
-  if (
-    !isRejected &&
-    (await findLive(client, RESOURCES.Release, release.metadata).catch(unless(isUnserved))) !== undefined
-  )
-    return;
+  if (!isRejected) {
+    // The write may be stored although its answer was lost, and the Release then needs these uploads.
+    const stored = await findLive(client, RESOURCES.Release, release.metadata).catch(unless(isUnserved));
+    if (stored !== undefined) return;
+  }
   const known = new Set(existing.map(({ metadata }) => metadata.uid));
   const all = await findUploads(client, release);
   await removeUploads(
@@ -65,6 +71,7 @@ async function removeUnused(
   );
 }
 
+/** The API server has refused the write, so it is certain that nothing was stored. */
 class Rejected extends CliProblem {}
 
 /** Writes spec, labels and annotations, unless somebody else has changed the spec since `live` was read. */
@@ -102,19 +109,19 @@ async function update(client: KubeClient, { metadata, spec }: Release, read: Rel
     (field) => !sameJson(metadata[field] ?? {}, read.metadata[field] ?? {}),
   );
   if (changes.length === 0 && sameJson(spec, read.spec)) return read;
-  for (let [live, tries] = [read, 1]; ; tries += 1) {
-    const withOwn = (field: 'labels' | 'annotations'): Record<string, string> => {
-      const [before = {}, own = {}] = [read.metadata[field], metadata[field]];
-      const others = Object.entries(live.metadata[field] ?? {}).filter(([key]) => before[key] === own[key]);
-      return Object.fromEntries([
-        ...others,
-        ...Object.entries(own).filter(([key]) => before[key] !== own[key]),
-      ]);
-    };
+  let live = read;
+  for (let tries = 1; ; tries += 1) {
     const patch = [
       { op: 'replace', path: '/metadata/resourceVersion', value: live.metadata.resourceVersion },
       { op: 'replace', path: '/spec', value: spec },
-      ...changes.map((field) => ({ op: 'add', path: `/metadata/${field}`, value: withOwn(field) })),
+      ...changes.map((field) => ({
+        op: 'add',
+        path: `/metadata/${field}`,
+        value: withOwnChanges(live.metadata[field] ?? {}, {
+          read: read.metadata[field] ?? {},
+          own: metadata[field] ?? {},
+        }),
+      })),
     ];
     try {
       return await client.patch<Release>(RESOURCES.Release, metadata, { type: 'json', patch }, WRITE);
@@ -124,6 +131,17 @@ async function update(client: KubeClient, { metadata, spec }: Release, read: Rel
       if (!isSameSpec(live, read)) throw error;
     }
   }
+}
+
+type Keys = Record<string, string>;
+
+/** The labels or annotations that the Release has now, with the keys that the command has added, changed or removed since it read them. */
+function withOwnChanges(present: Keys, { read, own }: { read: Keys; own: Keys }): Keys {
+  const isChanged = (key: string): boolean => read[key] !== own[key];
+  return Object.fromEntries([
+    ...Object.entries(present).filter(([key]) => !isChanged(key)),
+    ...Object.entries(own).filter(([key]) => isChanged(key)),
+  ]);
 }
 
 export function isSameSpec(one: Release | undefined, other: Release | undefined): boolean {

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
+import { apart } from '../../client/dashboard/prose.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { type Check, error, warning } from './finding.ts';
 import { isRoot } from '../../engine/installation/root.ts';
@@ -54,9 +55,13 @@ export const CONTENT_CHECKS: Readonly<Record<string, Check>> = {
       const { name, namespace = '' } = fleet.metadata;
       const { reason, message = '' } = readyOf(fleet) ?? {};
       if (reason !== 'AccessDenied' && reason !== 'Unsupported') return [];
-      const [why = '', command] = message.split(/: (?=kubectl )/);
+      const { prose, command } = apart(message);
       const fix = command ?? `kubectl convoy fleet why ${name} -n ${namespace}`;
-      return warning(`Fleet ${name} in ${namespace} cannot update its members`, [fix], why);
+      return warning(
+        `Fleet ${name} in ${namespace} cannot update its members`,
+        [fix],
+        prose.replace(/:$/, ''),
+      );
     }),
 
   'ReleaseSets make their Releases': ({ sets }) =>

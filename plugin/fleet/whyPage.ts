@@ -2,7 +2,7 @@ import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
-import { field, headline, type Page, paragraph } from '../../client/lines/page.ts';
+import { adviceLines, field, headline, type Page, paragraph } from '../../client/lines/page.ts';
 import { leftBehind, leftOutText } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';
@@ -22,18 +22,14 @@ export function whyPage(state: FleetState & { causes: Causes }, page: Page): str
   if (ready?.status !== 'True' || rollout?.status === undefined)
     return [
       ...headline(page, subject, ` waits: ${ready?.message ?? 'the controller has not seen it yet'}`, 'bad'),
-      ...(ready?.reason === UNEXPECTED_ERROR ? remedyForError() : []).flatMap((line) =>
-        paragraph(page, line),
-      ),
+      ...adviceLines(page, ready?.reason === UNEXPECTED_ERROR ? remedyForError() : [], '  '),
     ];
   const { state: phase, late = [] } = rollout.status;
   const out = leftOutText(fleet.status ?? {});
   const leftOut = out === '' ? [] : field(page, 'Left out', out);
   const withCause = (member: string, text: string): string[] => [
     ...paragraph(page, text, ''),
-    ...(state.causes.get(member) ?? []).flatMap((line) =>
-      paragraph(line.startsWith('kubectl') ? { ...page, width: Infinity } : page, line, '  '),
-    ),
+    ...adviceLines(page, state.causes.get(member) ?? [], '  '),
   ];
   const converged = fleetCondition(fleet, 'Converged');
   if (converged?.reason === 'Diverged')

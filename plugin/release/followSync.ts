@@ -1,18 +1,18 @@
+import { RequestFollower, type SyncState } from '../../client/follow/requestFollower.ts';
 import { idleWarnings } from '../../client/lines/idleWarnings.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
+import { type Advice, commandsIn, plainLines } from '../../engine/summary/advice.ts';
 import type { Invocation } from '../cli/command.ts';
 import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
 import { dataText } from '../../client/lines/data.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { remedyFactsOf, remedyFor, syncCommand } from '../../engine/summary/remedies.ts';
+import { remedyFactsOf, remedyFor, syncCommand, whyCommand } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import type { Asked } from '../../client/act/sync.ts';
-import { Follower } from '../../client/follow/follower.ts';
-import type { SyncState } from '../../client/follow/verdict.ts';
 import { showProgress } from '../page/progress.ts';
 import { askedData } from './asked.ts';
 import { askedText } from '../../client/lines/asked.ts';
@@ -35,7 +35,7 @@ export async function followSync(invocation: Invocation): Promise<number> {
     const limitMs = flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const timeout = AbortSignal.timeout(limitMs);
     const signal = AbortSignal.any([interrupted, timeout]);
-    const follower = new Follower({ release: asked.release, request: asked.request.id }, 'Request');
+    const follower = new RequestFollower(asked.request.id, asked.release);
     const since = io.now().getTime();
     let { release } = asked;
     const isDeletion = release.metadata.deletionTimestamp !== undefined;
@@ -44,9 +44,9 @@ export async function followSync(invocation: Invocation): Promise<number> {
       : { phase: 'failed', why: 'the Release was deleted' };
     const look = (followed: Followed): RequestView => {
       const [found] = followed.releases();
-      const state = found === undefined ? ifGone : follower.see(found, io.now().getTime());
+      const state = found === undefined ? ifGone : follower.see(found);
       release = found ?? release;
-      const request = { ...asked.request, id: follower.id ?? asked.request.id };
+      const request = { ...asked.request, id: follower.id };
       return { release, inventory: followed.inventoryOf(release), state, request, since };
     };
     try {
@@ -101,13 +101,14 @@ function failed(release: Release, result: string): CliProblem {
   const isStuck = readEnding(result) === 'RolledBack' && (reason === 'ApplyFailed' || reason === 'Retrying');
   const why = isStuck ? `${reason}: ${message}` : result;
   const remedies = remediesOf(release, why);
+  const namesWhy = commandsIn(remedies).includes(whyCommand({ name, namespace }));
   return new CliProblem(`the sync of ${name} in ${namespace} failed`, {
     why: [why],
-    hints: remedies.some((line) => line.includes('release why')) ? remedies : [...remedies, whyHint(release)],
+    hints: [...plainLines(remedies), ...(namesWhy ? [] : [whyHint(release)])],
   });
 }
 
-function remediesOf(release: Release, why: string): string[] {
+function remediesOf(release: Release, why: string): Advice {
   const facts = remedyFactsOf(release);
   // The ending of a sync may differ from the condition Ready: a rollout can fail while its objects still progress.
   const ending = readEnding(why);

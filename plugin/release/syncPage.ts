@@ -1,5 +1,6 @@
 import type { Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
+import type { SyncState } from '../../client/follow/requestFollower.ts';
 import { printable } from '../../client/text/text.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
 import { count } from '../../api/text.ts';
@@ -10,19 +11,19 @@ import { type WaveState, waveStates } from '../../client/state/waveStates.ts';
 import { span } from '../../client/text/span.ts';
 import type { ProgressLines } from '../page/progress.ts';
 import { waveLine, waveTable } from '../waves/page.ts';
-import type { SyncState } from '../../client/follow/verdict.ts';
 import { rolloutFields, rolloutLine } from './rolloutFields.ts';
 
 /** A Release while a command waits for it. */
 export interface SyncView {
   release: Release;
   inventory: InventoryView;
-  state: SyncState;
+  state: Pick<SyncState, 'phase'>;
   /** When the sync was requested or joined, in milliseconds since the epoch. */
   since: number;
 }
 
 export interface RequestView extends SyncView {
+  state: SyncState;
   request: Pick<SyncRequest, 'id' | 'force'>;
 }
 

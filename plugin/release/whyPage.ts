@@ -6,6 +6,7 @@ import { strandedVersion } from '../../api/version.ts';
 import { defined } from '../../engine/objects/value.ts';
 import { describe } from '../../api/object.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
+import type { Advice } from '../../engine/summary/advice.ts';
 import { STATES } from '../../engine/summary/listedState.ts';
 import { field, headline, joinSections, type Page, paragraph, whatToDo } from '../../client/lines/page.ts';
 import { remedyFactsOf, remedyFor, remedyForNoStatus } from '../../engine/summary/remedies.ts';
@@ -219,17 +220,9 @@ function advice(report: WhyReport, page: Page): string[] {
 }
 
 /** The remedies of `release status`, without the command `release why` itself. */
-function remediesOf({ readiness, release }: WhyReport): string[] {
-  const { reason } = readiness;
-  const remedies =
-    reason === '-' ? remedyForNoStatus() : remedyFor(reasonOf(release), remedyFactsOf(release));
-  const isOwn = (line: string | undefined): boolean => line?.includes('release why') === true;
-  return remedies.flatMap((line, index) => {
-    if (isOwn(line)) return [];
-    // The sentence that ends with a colon introduces the command.
-    const rest = isOwn(remedies[index + 1]) ? line.replace(/[^.]*:$/, '').trim() : line;
-    return rest === '' ? [] : [rest];
-  });
+function remediesOf({ readiness, release }: WhyReport): Advice {
+  if (readiness.reason === '-') return remedyForNoStatus();
+  return remedyFor(reasonOf(release), { ...remedyFactsOf(release), isShownByWhy: true });
 }
 
 function statusCommand({ release: { metadata } }: WhyReport): string {

@@ -6,6 +6,7 @@ import { type Grid, gridOf, type SetState, originOf } from '../../client/sets/re
 import { readinessOf } from '../../client/state/readiness.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { field, headline, joinSections, type Page, paragraph, section } from '../../client/lines/page.ts';
+import { setWhyCommand } from '../../engine/summary/advice.ts';
 import { type Cell, type Column, table, listTable } from '../page/table.ts';
 import { readyOf } from '../../client/state/setReady.ts';
 import { culpritsOf, stateOfSet } from '../../client/state/states.ts';
@@ -53,7 +54,7 @@ export function verdict({ set, ofFleet }: SetState, page: Page, verb: 'status' |
       page,
       message
         .split('\n')
-        .filter((line) => !line.startsWith(`kubectl convoy set ${verb} `))
+        .filter((line) => verb !== 'why' || line !== setWhyCommand(set))
         .join('\n'),
     ),
   ];

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../api/cluster.ts';
 import { CLUSTER_REASONS, READY_MEANINGS, RULE_SET_REASONS } from '../../api/conditions.ts';
 import { API_VERSION } from '../../api/group.ts';
+import { type Advice, isCommand } from '../../engine/summary/advice.ts';
 import { clusterRemedy } from '../../engine/summary/clusterRemedies.ts';
 import {
   CLUSTER_CONSEQUENCES,
@@ -92,7 +93,7 @@ interface Reason {
   meaning: string;
   check: string;
   /** As in the terminal. */
-  fix: readonly string[];
+  fix: Advice;
   /** What does not fit into a terminal. */
   more?: string | undefined;
   otherwise: string;
@@ -122,7 +123,7 @@ const PRUNE_WAITING: Reason = {
   fix: [
     'If the removal was a mistake, revert it. The Release then continues with the same objects.',
     'If nobody needs the objects, delete them now. This cannot be undone:',
-    'kubectl convoy release prune shop --with-data -n apps',
+    { command: 'kubectl convoy release prune shop --with-data -n apps' },
   ],
   more: `That command deletes nothing that another Release wants, or that a workload names. Without \`--with-data\`, it also skips data. Each line of the message says what its object waits for:
 
@@ -266,14 +267,13 @@ const OF_PAGE: readonly [terminal: string, page: string][] = [
 ];
 
 /** Commands are indented, as in all docs. */
-function steps(terminal: readonly string[]): string {
-  const lines = terminal.map((line) => OF_PAGE.reduce((text, [from, to]) => text.replace(from, to), line));
-  return lines
+function steps(advice: Advice): string {
+  return advice
     .map((line, index) => {
-      const isCommand = line.startsWith('kubectl ');
-      const wasCommand = lines[index - 1]?.startsWith('kubectl ') === true;
-      const gap = index === 0 ? '' : isCommand && wasCommand ? '\n' : '\n\n';
-      return `${gap}${isCommand ? `    ${line}` : line}`;
+      const before = advice[index - 1];
+      const gap = before === undefined ? '' : isCommand(line) && isCommand(before) ? '\n' : '\n\n';
+      if (isCommand(line)) return `${gap}    ${line.command}`;
+      return gap + OF_PAGE.reduce((text, [from, to]) => text.replace(from, to), line);
     })
     .join('');
 }

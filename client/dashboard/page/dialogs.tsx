@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { READY_MEANINGS } from '../../../api/conditions.ts';
 import { CONSEQUENCES, isProblem } from '../../../engine/summary/consequences.ts';
+import { isCommand } from '../../../engine/summary/advice.ts';
 import { remedyFor } from '../../../engine/summary/remedies.ts';
 import type { ActionResult, Facts, Offer, Preview, ReleasePage } from '../protocol.ts';
 import { commandText, type UserAction } from '../userAction.ts';
@@ -250,7 +251,7 @@ export function ReasonDialog({ page, close }: { page: ReleasePage; close: () => 
         revision: page.syncRevision,
         ...(cluster !== '' && { cluster }),
       }).map((line) =>
-        line.startsWith('kubectl ') ? <Command key={line} text={here(line)} /> : <p key={line}>{line}</p>,
+        isCommand(line) ? <Command key={line.command} text={here(line.command)} /> : <p key={line}>{line}</p>,
       )}
       <p>If you do nothing: {CONSEQUENCES[reason].replaceAll('`', '')}</p>
       <Close close={close} />

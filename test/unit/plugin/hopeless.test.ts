@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { withoutHopeless } from '../../../plugin/apply/hopeless.ts';
-import type { SyncView } from '../../../plugin/release/syncPage.ts';
+import type { RolloutView } from '../../../plugin/apply/progress.ts';
 
 function viewOf(name: string, phase: string, syncPolicy = {}, reason = 'Applied') {
   const conditions = [{ type: 'Ready', status: 'False', reason, message: '', observedGeneration: 1 }];
@@ -8,7 +8,7 @@ function viewOf(name: string, phase: string, syncPolicy = {}, reason = 'Applied'
   return {
     state: { phase },
     release: { metadata, spec: { syncPolicy }, status: { observedGeneration: 1, conditions } },
-  } as unknown as SyncView;
+  } as unknown as RolloutView;
 }
 
 test.each([

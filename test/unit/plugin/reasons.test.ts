@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { READY_MEANINGS, type ReadyReason, READY_REASONS, HEALTHY_REASONS } from '../../../api/conditions.ts';
 import type { JobRecord, Release } from '../../../api/release.ts';
-import { Follower } from '../../../client/follow/follower.ts';
+import { RequestFollower } from '../../../client/follow/requestFollower.ts';
+import { RolloutFollower } from '../../../client/follow/rolloutFollower.ts';
 import { readinessOf } from '../../../client/state/readiness.ts';
 import { readRelease } from '../../../engine/members/release.ts';
 import { commitsOfRelease } from '../../../engine/notifications/commits.ts';
 import { outcomeOf } from '../../../engine/sets/situation.ts';
+import { plainLines } from '../../../engine/summary/advice.ts';
 import { before, condition, digest, release } from './release.ts';
 import { remedyFor } from '../../../engine/summary/remedies.ts';
 
@@ -74,8 +76,8 @@ function answersTo(reason: ReadyReason): string[] {
   const earlier = release(undefined);
   const { failure } = readRelease(seen, { apiVersion: '', kind: 'Release', selector: {} }, '1');
   return [
-    new Follower({ release: earlier }, 'Spec').see(seen, 0).phase,
-    new Follower({ release: earlier, request: 'mine' }, 'Request').see(seen, 0).phase,
+    new RolloutFollower({ release: earlier }).see(seen, 0).phase,
+    new RequestFollower('mine', earlier).see(seen).phase,
     outcomeOf(seen),
     commitsOfRelease(seen, [])[0]?.state ?? '-',
     failure === undefined ? '-' : failure.mayPass ? 'later' : 'now',
@@ -95,7 +97,7 @@ test.for(['Progressing', 'WaitingForWaveHealth', 'WaitingForStage'])(
   'A failed Job that is awaited with the reason %s gets the advice to run it again',
   (reason) => {
     const failedJob = { namespace: 'apps', name: 'migrate' } as JobRecord;
-    expect(remedyFor(reason, { namespace: 'apps', name: 'shop', failedJob })).toContain(
+    expect(plainLines(remedyFor(reason, { namespace: 'apps', name: 'shop', failedJob }))).toContain(
       'kubectl -n apps delete job migrate',
     );
   },

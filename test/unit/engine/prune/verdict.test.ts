@@ -3,11 +3,12 @@ import { DELETE_DATA, PRUNE_CONFIRMED } from '../../../../api/annotations.ts';
 import type { Leaving } from '../../../../api/inventory.ts';
 import { keyString } from '../../../../api/object.ts';
 import { confirmationOf, type Consent } from '../../../../engine/prune/confirmation.ts';
+import { isWorthAsking } from '../../../../engine/prune/relatives.ts';
 import { EMPTY_CLUSTER_SNAPSHOT, type Relative, type User } from '../../../../engine/prune/snapshot.ts';
 import type { Data } from '../../../../engine/prune/data.ts';
 import type { PruneVerdict } from '../../../../engine/prune/hold.ts';
 import { NEVER } from '../../../../api/limits.ts';
-import { decidePrune, isWorthAsking, waitBeside } from '../../../../engine/prune/verdict.ts';
+import { decidePrune, waitBeside } from '../../../../engine/prune/verdict.ts';
 
 const LIMIT = 600_000;
 const GRACE = 3_600_000;

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
 import { changedDefaults, migratedStatus } from '../../../../engine/migrate/migrate.ts';
-import { prunesAlready } from '../../../../engine/prune/verdict.ts';
+import { prunesAlready } from '../../../../engine/prune/pruning.ts';
 import { confirmNewDefaults } from '../../../../plugin/install/newDefaults.ts';
 
 const releaseOf = (spec: object, status: object | undefined, annotations = {}) =>

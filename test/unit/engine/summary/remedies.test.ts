@@ -7,28 +7,31 @@ import type { Release } from '../../../../api/release.ts';
 import { remedyFactsOf, remedyFor } from '../../../../engine/summary/remedies.ts';
 import { summaryOf } from '../../../../engine/summary/listedState.ts';
 import { toReconcileError } from '../../../../controller/base/toReconcileError.ts';
+import { plainLines } from '../../../../engine/summary/advice.ts';
+
+const remedyLines = (...given: Parameters<typeof remedyFor>) => plainLines(remedyFor(...given));
 
 const RELEASE = { namespace: 'apps', name: 'podinfo' };
 const reasons = Object.entries<ReasonDoc>({ ...REASONS.Applied, ...REASONS.Healthy, ...REASONS.Ready });
 
 describe('remedyFor', () => {
   it.each(reasons.filter(([, { status }]) => status !== 'True'))('returns a remedy for %s', (reason) => {
-    expect(remedyFor(reason, RELEASE)).not.toEqual([]);
+    expect(remedyLines(reason, RELEASE)).not.toEqual([]);
   });
 
   it('returns commands with the name of the Release', () => {
-    expect(remedyFor('Suspended', RELEASE)).toContain('kubectl convoy release resume podinfo -n apps');
+    expect(remedyLines('Suspended', RELEASE)).toContain('kubectl convoy release resume podinfo -n apps');
   });
 
   it('returns nothing for an unknown reason of a newer controller', () => {
-    expect(remedyFor('SomethingNew', RELEASE)).toEqual([]);
-    expect(remedyFor('constructor', RELEASE)).toEqual([]);
+    expect(remedyLines('SomethingNew', RELEASE)).toEqual([]);
+    expect(remedyLines('constructor', RELEASE)).toEqual([]);
   });
 });
 
 it('A Release on a paused Cluster is not told to resume, which would do nothing', () => {
   const remedy = (spec: object) =>
-    remedyFor('Suspended', remedyFactsOf({ metadata: RELEASE, spec } as never)).at(-1);
+    remedyLines('Suspended', remedyFactsOf({ metadata: RELEASE, spec } as never)).at(-1);
   const clusterRef = { name: 'prod' };
   expect(remedy({ clusterRef })).toMatch(/^kubectl -n apps patch clusters\S+ prod .*"paused":false/);
   expect(remedy({ clusterRef, suspend: true })).toBe('kubectl convoy release resume podinfo -n apps');
@@ -37,7 +40,7 @@ it('A Release on a paused Cluster is not told to resume, which would do nothing'
 it.each(reasons)(
   'Only a command names `release why` for %s, since that page leaves such lines out',
   (reason) => {
-    const naming = remedyFor(reason, RELEASE).filter((line) => line.includes('release why'));
+    const naming = remedyLines(reason, RELEASE).filter((line) => line.includes('release why'));
     expect(naming.filter((line) => !line.startsWith('kubectl '))).toEqual([]);
   },
 );
@@ -49,26 +52,26 @@ it.each([
   const hooks = [{ ...RELEASE, state: 'Failed', ...hook }] as unknown as NonNullable<
     Parameters<typeof remedyFor>[1]['hooks']
   >;
-  expect(remedyFor('HookFailed', { ...RELEASE, hooks })[0]).toMatch(/^Fix the cause/);
+  expect(remedyLines('HookFailed', { ...RELEASE, hooks })[0]).toMatch(/^Fix the cause/);
 });
 
 it('A pin that cannot be loaded is not blamed on the source', () => {
   const release = { metadata: RELEASE, spec: { pin: { history: 1 } } } as Release;
   expect(summaryOf(release, 'RenderFailed')).toBe('The pinned version cannot be loaded.');
-  const remedy = remedyFor('RenderFailed', remedyFactsOf(release));
+  const remedy = remedyLines('RenderFailed', remedyFactsOf(release));
   expect(remedy).toContain('kubectl convoy release history podinfo -n apps');
   expect(remedy.join()).not.toContain('Fix the source');
 });
 
 it('A Release whose Cluster is unavailable is led to that Cluster', () => {
   const release = { metadata: RELEASE, spec: { clusterRef: { name: 'prod' } } } as Release;
-  expect(remedyFor('ClusterUnavailable', remedyFactsOf(release))).toContain(
+  expect(remedyLines('ClusterUnavailable', remedyFactsOf(release))).toContain(
     'kubectl convoy cluster status prod -n apps',
   );
 });
 
 it('grants missing rights on the cluster of the Release, not on that of the controller', () => {
-  const lines = remedyFor('AccessDenied', { ...RELEASE, cluster: 'prod' });
+  const lines = remedyLines('AccessDenied', { ...RELEASE, cluster: 'prod' });
   expect(lines).toContain('kubectl convoy cluster add prod -n apps --target-context CONTEXT');
   expect(lines.join()).not.toContain('convoy install');
 });
@@ -76,7 +79,7 @@ it('grants missing rights on the cluster of the Release, not on that of the cont
 describe('After a failure in manual mode', () => {
   const SYNC = 'kubectl convoy release sync podinfo -n apps';
   const remedy = (reason: string, spec: object = {}, attempt: object = {}) =>
-    remedyFor(
+    remedyLines(
       reason,
       remedyFactsOf({
         metadata: RELEASE,
@@ -119,7 +122,7 @@ it.each([
     spec: { clusterRef: { name: 'prod' } },
     status: { lastAttempted: { failure } },
   };
-  const remedy = remedyFor('SourceFailed', remedyFactsOf(release as never));
+  const remedy = remedyLines('SourceFailed', remedyFactsOf(release as never));
   expect(remedy).toContain('kubectl convoy install --grant edit --team apps');
   expect(remedy.join('\n')).not.toContain('Fix the source');
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Condition, type Release, type ReleaseStatus } from '../../../../api/release.ts';
-import { Follower, type Written } from '../../../../client/follow/follower.ts';
+import { RolloutFollower, type Written } from '../../../../client/follow/rolloutFollower.ts';
 import { before, condition, digest, release } from '../release.ts';
 
 const spec: Release['spec'] = {
@@ -18,7 +18,7 @@ const earlier = { lastHealthy: { renderRef: digest('a'), revision: '', at: befor
 const begun = { attempt: { renderRef: digest('b'), kind: 'Sync', startedAt: before(5), waves: [] } };
 
 function verdictOn(seen: Release, written: Written, afterMs: number) {
-  const follower = new Follower(written, 'Spec');
+  const follower = new RolloutFollower(written);
   follower.see(seen, 0);
   return follower.see(seen, afterMs);
 }

@@ -5,6 +5,9 @@ import { plain } from '../../../../plugin/cli/paint.ts';
 import { clusterRemedy } from '../../../../engine/summary/clusterRemedies.ts';
 import { clusterPage, clusterTable } from '../../../../plugin/cluster/pages.ts';
 import { before, condition, NOW, release } from '../release.ts';
+import { plainLines } from '../../../../engine/summary/advice.ts';
+
+const remedyLines = (...given: Parameters<typeof clusterRemedy>) => plainLines(clusterRemedy(...given));
 
 const PAGE = { now: NOW, width: Infinity, paint: plain, wide: false };
 const TABLE = { ...PAGE, allNamespaces: false, headers: true };
@@ -107,18 +110,18 @@ describe('clusterRemedy', () => {
   const reasons = Object.keys(CLUSTER_REASONS) as ClusterReason[];
 
   it.each(reasons.filter((reason) => reason !== 'Connected'))('returns a remedy for %s', (reason) => {
-    expect(clusterRemedy(cluster(reason), reason)).not.toEqual([]);
+    expect(remedyLines(cluster(reason), reason)).not.toEqual([]);
   });
 
   it('returns commands with the name of the Secret', () => {
-    expect(clusterRemedy(cluster('KubeconfigMissing'), 'KubeconfigMissing')).toContain(
+    expect(remedyLines(cluster('KubeconfigMissing'), 'KubeconfigMissing')).toContain(
       'kubectl -n apps create secret generic prod-kubeconfig --from-file=value=KUBECONFIG',
     );
   });
 
   it('returns nothing for an unknown reason of a newer controller', () => {
-    expect(clusterRemedy(cluster('Connected'), 'SomethingNew')).toEqual([]);
-    expect(clusterRemedy(cluster('Connected'), 'constructor')).toEqual([]);
+    expect(remedyLines(cluster('Connected'), 'SomethingNew')).toEqual([]);
+    expect(remedyLines(cluster('Connected'), 'constructor')).toEqual([]);
   });
 });
 

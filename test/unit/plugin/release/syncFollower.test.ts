@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SYNC } from '../../../../api/annotations.ts';
 import type { Condition, Release, ReleaseStatus } from '../../../../api/release.ts';
-import { Follower } from '../../../../client/follow/follower.ts';
+import { RequestFollower } from '../../../../client/follow/requestFollower.ts';
 import { before, condition, digest, release } from '../release.ts';
 
 type Recent = NonNullable<NonNullable<ReleaseStatus['sync']>['recent']>[number];
@@ -28,13 +28,13 @@ const HOLD = condition('Ready', 'False', 'WaitingForWaveHealth', 'wave 1 waits')
 const MINE = { annotation: { id: 'mine' } };
 
 function followerOfMine() {
-  return new Follower({ release: seen(MINE), request: 'mine' }, 'Request');
+  return new RequestFollower('mine', seen(MINE));
 }
 
 function follow(...states: Seen[]) {
   const follower = followerOfMine();
   return states
-    .map((state) => follower.see(seen(state), 0))
+    .map((state) => follower.see(seen(state)))
     .map((state) => ('why' in state ? state.why : state.phase));
 }
 
@@ -119,12 +119,12 @@ describe('the follower of a sync request', () => {
   it('keeps waiting while the status is for an older generation', () => {
     const edited = seen({ recent: [{ result: 'Applied' }], ready: READY });
     edited.metadata.generation = 2;
-    expect(followerOfMine().see(edited, 0)).toEqual({ phase: 'running' });
+    expect(followerOfMine().see(edited)).toEqual({ phase: 'running' });
   });
 
   it('returns the id of the request that it currently follows', () => {
     const follower = followerOfMine();
-    follower.see(seen({ annotation: { id: 'theirs', supersedes: ['mine'] } }), 0);
+    follower.see(seen({ annotation: { id: 'theirs', supersedes: ['mine'] } }));
     expect(follower.id).toBe('theirs');
   });
 });
@@ -145,8 +145,8 @@ describe('a sync that is applied but not healthy', () => {
 
   it('fails when its rollout fails', () => {
     const follower = followerOfMine();
-    expect(follower.see(applied('a', 'Progressing'), 0)).toEqual({ phase: 'running' });
-    expect(follower.see(applied('a', 'Failed'), 0)).toEqual({
+    expect(follower.see(applied('a', 'Progressing'))).toEqual({ phase: 'running' });
+    expect(follower.see(applied('a', 'Failed'))).toEqual({
       phase: 'failed',
       why: 'RolloutFailed: too late',
     });
@@ -154,8 +154,8 @@ describe('a sync that is applied but not healthy', () => {
 
   it('fails when a new version replaces it', () => {
     const follower = followerOfMine();
-    expect(follower.see(applied('a'), 0)).toEqual({ phase: 'running' });
-    expect(follower.see(applied('b'), 0)).toEqual({
+    expect(follower.see(applied('a'))).toEqual({ phase: 'running' });
+    expect(follower.see(applied('b'))).toEqual({
       phase: 'failed',
       why: `Superseded by a new version, ${digest('b')}, before all objects were healthy`,
     });

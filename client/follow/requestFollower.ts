@@ -1,83 +1,37 @@
+// Follows a sync request for `release sync --wait`, until the version that it has applied is ready or has failed. A failure counts at once.
+//
+// Example: the request applies v2, and a new commit makes v3 before v2 is healthy. The command fails, since v2 is superseded.
 import type { Release } from '../../api/release.ts';
 import { endedAs, supersededBy } from '../../api/syncResult.ts';
 import { wantedVersion } from '../../api/version.ts';
 import { failedDeleteHook } from '../../engine/hooks/chartHook.ts';
-import { sameJson } from '../../engine/objects/value.ts';
 import { awaitsHealth } from '../../engine/summary/reasons.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { type RequestState, TrackedRequest } from './request.ts';
-import { afterRollback, failed, failureIn, isDoneWithoutHealth, RUNNING, type SyncState } from './verdict.ts';
-import { isRolledBack } from '../../engine/objects/verdicts.ts';
+import { failureIn, isDoneWithoutHealth, type Progress, QUEUED, RUNNING } from './verdict.ts';
 import { deleteFailureText } from '../../engine/hooks/texts.ts';
 
-/** What a command has written. */
-export interface Written {
-  release: Release;
-  /** Id of its sync request, if it has made one. */
-  request?: string | undefined;
-  /** The controller has not read the version of an input yet that the command has seen. */
-  hasUnreadInput?: boolean;
-}
+export type SyncState = Progress | { phase: 'failed'; why: string };
 
-const QUEUED: SyncState = { phase: 'queued' };
-
-/**
- * Follows a Release until what a command has written is ready or has failed. The commands differ in what they wait for:
- *
- * | | `Spec`, for `apply` | `Request`, for `release sync --wait` |
- * |---|---|---|
- * | what replaces it | another generation | another render, or a pin |
- * | a failure counts | after its hooks and rollback, which nothing would finish after `--local` | at once |
- */
-export class Follower {
-  readonly #written: Written;
-  readonly #awaits: 'Spec' | 'Request';
-  readonly #request: TrackedRequest | undefined;
+export class RequestFollower {
+  readonly #request: TrackedRequest;
   /** The render that was applied for the request. */
   #render: string | undefined;
-  #rolledBackAt: number | undefined;
 
-  constructor(written: Written, awaits: 'Spec' | 'Request') {
-    this.#written = written;
-    this.#awaits = awaits;
-    const { request, release } = written;
-    this.#request = request === undefined ? undefined : new TrackedRequest(request, release);
+  /** @param written the Release with the request */
+  constructor(id: string, written: Release) {
+    this.#request = new TrackedRequest(id, written);
   }
 
   /** The id of the request that is tracked now. */
-  get id(): string | undefined {
-    return this.#request?.id;
+  get id(): string {
+    return this.#request.id;
   }
 
   /** @param release the current state; must not be older than in the previous call */
-  see(release: Release, nowMs: number): SyncState {
-    const request = this.#request?.see(release);
-    this.#rolledBackAt = isRolledBack(release) ? (this.#rolledBackAt ?? nowMs) : undefined;
-    return this.#awaits === 'Spec'
-      ? (this.#beforeOwnStatus(release, request) ??
-          afterRollback(release, nowMs - (this.#rolledBackAt ?? nowMs)))
-      : (this.#ofDeletion(release) ?? this.#ofRequest(release, request));
-  }
-
-  /** @returns undefined if the status is about the spec that the command has written */
-  #beforeOwnStatus(
-    { metadata, status = {} }: Release,
-    request: RequestState | undefined,
-  ): SyncState | undefined {
-    const { release: before, hasUnreadInput = false } = this.#written;
-    const { uid, generation = 0 } = before.metadata;
-    if (metadata.uid !== uid || metadata.deletionTimestamp !== undefined)
-      return failed('the Release was deleted');
-    if ((metadata.generation ?? 0) > generation)
-      return failed('Superseded: somebody else has changed the Release meanwhile');
-    const isBeforeRequest = request !== undefined && (request.is !== 'taken' || request.isUnanswered);
-    const isBeforeInput =
-      hasUnreadInput &&
-      sameJson(status.inputs, before.status?.inputs) &&
-      sameJson(status.conditions, before.status?.conditions);
-    return (status.observedGeneration ?? 0) < generation || isBeforeRequest || isBeforeInput
-      ? QUEUED
-      : undefined;
+  see(release: Release): SyncState {
+    const request = this.#request.see(release);
+    return this.#ofDeletion(release) ?? this.#ofRequest(release, request);
   }
 
   /** For a Release that is being deleted, a request runs its failed hook again. */
@@ -88,10 +42,10 @@ export class Follower {
     return hook === undefined ? RUNNING : failed(deleteFailureText(release, hook));
   }
 
-  #ofRequest(release: Release, request: RequestState | undefined): SyncState {
-    if (request?.is !== 'taken') {
-      this.#request?.disregard(release);
-      return request?.is === 'pending'
+  #ofRequest(release: Release, request: RequestState): SyncState {
+    if (request.is !== 'taken') {
+      this.#request.disregard(release);
+      return request.is === 'pending'
         ? QUEUED
         : failed('the request is lost: its annotation was overwritten or removed');
     }
@@ -133,4 +87,8 @@ function failedRollout({ status = {} }: Release): string | undefined {
   const wanted = wantedVersion(status);
   if (rollout?.state !== 'Failed' || rollout.renderRef !== wanted?.renderRef) return undefined;
   return endedAs('RolloutFailed', rollout.message ?? '');
+}
+
+function failed(why: string): SyncState {
+  return { phase: 'failed', why };
 }
