@@ -1,3 +1,8 @@
+// Turns the replies of a poll into what the decision about a prune needs: for each relative, which of the leaving objects it wants or may want
+// (docs/reference/deletion.md, "Moving objects to another Release").
+//
+// Example: a claim and a Service leave the Release `a`. `b` renders the claim, and may write it, so it is the next owner of that. `c` cannot be
+// rendered, which now only holds the Service.
 import pMap from 'p-map';
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { keyString, type KubeObject, type ObjectKey, storeKey } from '../../../api/object.ts';
@@ -5,21 +10,21 @@ import { labelValue } from '../../../api/ownership.ts';
 import { isAppliedVersion } from '../../../api/version.ts';
 import { CONCURRENCY, partition } from '../../../apply/cluster/cluster.ts';
 import { inventoriesOf } from '../../../apply/live/lineage.ts';
+import { AT_ONCE, type Reply } from './reply.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { asNeighbor, isSettled, type ReleaseOrSet, silentSince } from '../../../engine/prune/neighbors.ts';
 import type { Relative } from '../../../engine/prune/snapshot.ts';
 import type { QueryResult } from '../../observer/ownershipQueries.ts';
 import type { ReleaseRun } from '../../run/run.ts';
-import { Poll, type PollOptions, type Reply } from './poll.ts';
+import { Poll, type PollOptions } from './poll.ts';
 import { Reader } from './reader.ts';
 import { Rights } from './rights.ts';
 
-/** A push during a round gives replies about different commits, so it is repeated, at most so often. */
+/** A push during a poll gives replies about different commits, so the poll is repeated, at most so often. */
 const TRIES = 3;
-const AT_ONCE = 4;
 
 /**
- * Asks the Releases that could want objects which leave this one (docs/reference/deletion.md, "Moving objects to another Release").
+ * Asks the Releases that could want objects which leave this one.
  * @throws ApiError, ConnectionError if it cannot be known which Releases there are
  */
 export async function askNeighbors(
@@ -35,6 +40,7 @@ export async function askNeighbors(
       const poll = new Poll(run, reader, { own, nextOwners, isAboutData: entries.some(mayHoldData) });
       const result = await tally({ run, poll, rights: new Rights(run, reader, poll) }, entries);
       if (reader.isConsistent) return result;
+      // Nothing counts as asked then, so all objects wait for the next poll.
       if (tries === TRIES) return { relatives: [], asked: new Set(), awaited: result.awaited };
     } finally {
       reader.end();
@@ -42,7 +48,10 @@ export async function askNeighbors(
   }
 }
 
-/** A watch may be behind. Finding out takes a second, which a rollback or a deletion spends only for data. */
+/**
+ * Waits until the watches have seen each Release and source that exists by now. That takes a second, so it is skipped if no object has data
+ * and none can have moved, as in a rollback, in a deletion, or for the only Release of a namespace.
+ */
 async function catchUp(
   { services, release, signal }: ReleaseRun,
   entries: readonly InventoryEntry[],
@@ -64,16 +73,16 @@ interface Asking {
   rights: Rights;
 }
 
-/** Turns the replies into what the decision needs. That costs requests, so a missing answer only counts for the objects without an heir. */
+/** Checking the rights of a relative costs requests, so a missing answer is only weighed for the objects without a next owner. */
 async function tally(asking: Asking, entries: readonly InventoryEntry[]): Promise<QueryResult> {
   const weigh = async (replies: readonly Reply[], about: readonly InventoryEntry[]): Promise<Weighed[]> =>
     (await pMap(replies, (reply) => weighed(asking, reply, about), { concurrency: AT_ONCE })).flat();
   const [unanswered, answered] = partition(await asking.poll.replies(), ({ kind }) => kind === 'no answer');
   const found = await weigh(answered, entries);
-  const open = entries.filter(
+  const unclaimed = entries.filter(
     (entry) => !found.some(({ relative }) => isNextOwner(relative, keyString(entry))),
   );
-  if (open.length > 0) found.push(...(await weigh(unanswered, open)));
+  if (unclaimed.length > 0) found.push(...(await weigh(unanswered, unclaimed)));
   return {
     relatives: found.map(({ relative }) => relative),
     asked: keysOf(entries),
@@ -91,7 +100,7 @@ interface Weighed {
   awaited: readonly KubeObject[];
 }
 
-/** @returns none if the reply concerns none of the objects */
+/** Checks for which of the objects a reply counts (see rights.ts). @returns nothing if the reply concerns none of them */
 async function weighed(asking: Asking, reply: Reply, entries: readonly InventoryEntry[]): Promise<Weighed[]> {
   const { run, poll, rights } = asking;
   const { from } = reply;
@@ -120,6 +129,7 @@ async function meaningOf(
     entries.filter((entry) => keys.some((some) => some.has(keyString(entry))));
   switch (reply.kind) {
     case 'makes it again':
+      // The Release that comes back has the name of this one, and wants all its objects.
       return { about: entries, says: { ...asNeighbor(release, release), renders: keysOf(entries) } };
     case 'applied':
       return { about: among(reply.names), says: { names: reply.names } };
@@ -131,15 +141,16 @@ async function meaningOf(
       };
     }
     case 'no answer': {
-      // It may want each object, unless it is going away, or nothing can have moved to it.
       if (await asking.poll.isDropped(from)) return { about: [], says: {} };
-      const about = reply.isClosed === true ? among(await listedBy(asking.run, from)) : entries;
+      // It may want each object. But if its branch is gone, it can only want those that its inventory lists.
+      const about = reply.isRefGone === true ? among(await listedBy(asking.run, from)) : entries;
       const since = reply.isNew === true ? Infinity : silentSince(from);
       return { about, says: { noAnswer: { why: reply.why, about: keysOf(about), since } } };
     }
   }
 }
 
+/** The keys of the objects in the inventory of another Release. */
 async function listedBy({ services }: ReleaseRun, { metadata }: ReleaseOrSet): Promise<Set<string>> {
   const owner = { namespace: metadata.namespace ?? '', name: labelValue(metadata.name) };
   const shards = await inventoriesOf(services.home.client, owner);

@@ -1,3 +1,7 @@
+// Reads the sources of other Releases and sets for one poll, each with its own login and ServiceAccount. It stores and applies nothing.
+//
+// Example: `a` asks, and `b` and `c` follow the same branch with the same login. The branch is fetched once. `b` is rendered at that commit.
+// The render of `c` is reused, since another poll has just made it from the same inputs.
 import { hash, randomUUID } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { FLEET_MANAGER, RESOURCES } from '../../../api/group.ts';
@@ -41,9 +45,9 @@ const knownMembers = new LRUCache<string, Release[]>({
   sizeCalculation: ({ length }) => 1 + 5 * length,
 });
 
-/** Reads the sources of other Releases and sets for one round, each with its own login and ServiceAccount. It stores and applies nothing. */
 export class Reader {
   readonly #run: ReleaseRun;
+  /** The caches of sources know their readers by name. This is the name of the poll. */
   readonly #id = `${NOT_A_RELEASE}${randomUUID()}`;
   readonly #fetched = new Map<string, Promise<Fetched>>();
   /** The revisions that were read, by the branch or tag. */
@@ -54,12 +58,12 @@ export class Reader {
     this.#run = run;
   }
 
-  /** False after a push during the round: an object may have moved from a later answer to an earlier one. */
+  /** False after a push during the poll: an object may have moved from a later answer to an earlier one. */
   get isConsistent(): boolean {
     return [...this.#revisions.values()].every(({ size }) => size === 1);
   }
 
-  /** The revisions that this round has fetched, other than those with the commits of this one. */
+  /** The revisions that this poll has fetched, and that have a commit which the given revision lacks. */
   revisionsBeside(revision: string | undefined): string[] {
     const known = commitsIn(revision);
     const read = [...this.#revisions.values()].flatMap((revisions) => [...revisions]);
@@ -78,7 +82,7 @@ export class Reader {
     return own === undefined ? {} : sourceInputs(other.spec, { own, ...(values && { values }) });
   }
 
-  /** Asks the server once in a round. @throws SourceError */
+  /** Asks the server once in a poll. @throws SourceError */
   #fetch(owner: Release, source: Source): Promise<Fetched> {
     const id = JSON.stringify([owner.metadata.namespace, owner.spec.serviceAccountName, source]);
     return this.#fetched.getOrInsertComputed(id, async () =>
@@ -107,16 +111,24 @@ export class Reader {
     return wantedObjectsOf(rendered);
   }
 
-  /** @param inputs see inputsOf */
+  /** Whether an earlier render of a Release is still what its sources give. @param inputs see inputsOf */
   async #stillHolds(other: Release, known: KnownRender, inputs: Record<string, string>): Promise<boolean> {
     const isRecent = performance.now() - known.renderedMs < RECENT_MS;
+    // The revisions of remote bases are not among the inputs.
     if (known.hasBases && !isRecent) return false;
-    for (const one of readsOf(other)) {
-      const name = inputNameOf(one.source);
-      const [before, now] = [known.inputs[name], inputs[name]];
-      if (now === undefined && !isFixed(one.source) && !(isRecent && hasAddress(one.source))) return false;
-      if (now !== undefined && now !== before) return false;
-    }
+    const isUnchanged = (source: Source): boolean => {
+      const name = inputNameOf(source);
+      if (inputs[name] !== undefined) return inputs[name] === known.inputs[name];
+      // This source was not fetched for the poll.
+      return isFixed(source) || (isRecent && hasAddress(source));
+    };
+    return (
+      readsOf(other).every(({ source }) => isUnchanged(source)) && (await this.#hasSameValues(other, known))
+    );
+  }
+
+  /** Whether the ConfigMaps and Secrets with the variables and values of a Release are as in an earlier render. */
+  async #hasSameValues(other: Release, known: KnownRender): Promise<boolean> {
     const client = this.#run.services.others.readerOf(other);
     const changed: string[] = [];
     const seen = (object: string, version: string): void => {
@@ -127,7 +139,11 @@ export class Reader {
     return changed.length === 0;
   }
 
-  /** The Releases that a set would make now. @param revision one that was pushed before @throws what unlessNoAnswer expects */
+  /**
+   * The Releases that a set would make now.
+   * @param revision the commit that has caused the poll. Polls about the same commit share one answer
+   * @throws what unlessNoAnswer expects
+   */
   async membersOf(set: ReleaseSet, revision: string | undefined): Promise<Release[]> {
     const { services, signal } = this.#run;
     const { uid, generation, namespace = '' } = set.metadata;
@@ -152,7 +168,7 @@ export class Reader {
   /** A manifest may name any login, so a member is rendered only if its set could create it. @throws what unlessNoAnswer expects */
   async admit(set: ReleaseSet, member: Release): Promise<void> {
     const { services, signal } = this.#run;
-    // Admission comes before the check of the name.
+    // The API server runs admission before it checks the name, so AlreadyExists means that the member was admitted.
     await services.others
       .readerOf(set)
       .create(RESOURCES.Release, member, { fieldManager: FLEET_MANAGER, dryRun: true, signal })
@@ -170,6 +186,7 @@ export class Reader {
     services.log.debug({ release: storeKey(release), reason }, 'a neighbor cannot answer');
   };
 
+  /** Records which revision was read, for `isConsistent`. */
   #noted(source: Source, content: Fetched): Fetched {
     if (hasAddress(source))
       this.#revisions
@@ -184,6 +201,7 @@ export class Reader {
     return { ...stepsFor(run, owner), download: this.#downloadFor(owner, isFresh) };
   }
 
+  /** @param isFresh the server is asked, even if a cache has a recent answer */
   #downloadFor(owner: ReleaseOrSet, isFresh: boolean): Fetcher['download'] {
     const { services, signal } = this.#run;
     const reader = {
@@ -202,7 +220,7 @@ export class Reader {
           )
         ).content;
       } catch (error) {
-        // The fetch is still running, and has a time limit of its own.
+        // This error only says that the fetch is still running. The fetch has a time limit of its own.
         if (error instanceof ReconcileError) return await download(remote, part, lacks);
         throw error;
       }
@@ -211,11 +229,12 @@ export class Reader {
   }
 }
 
+/** Whether the source can change without a change of the spec, as a branch does. */
 function isMoving({ git, oci, http }: Source): boolean {
   return (git?.commit ?? oci?.digest) === undefined && (git ?? oci ?? http) !== undefined;
 }
 
-/** Whether the spec alone says what it has. */
+/** Whether the spec alone decides what the source has. */
 function isFixed({ inline, git, oci }: Source): boolean {
   return (inline ?? git?.commit ?? oci?.digest) !== undefined;
 }

@@ -1,18 +1,23 @@
+// A reply counts only if its author may write the object. Otherwise anybody who can create a Release could keep the objects of others.
+//
+// Example: a Release of another team renders a claim that this one is pruning. A dry run with that team's ServiceAccount is refused, so the
+// claim is pruned.
 import { GROUP } from '../../../api/group.ts';
 import { keyString, type ObjectKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
+import type { Reply } from './reply.ts';
 import type { ReleaseOrSet } from '../../../engine/prune/neighbors.ts';
 import { isAccessDenied } from '../../../kube/refusal.ts';
 import { ApiError } from '../../../kube/transport/errors.ts';
 import type { ReleaseRun } from '../../run/run.ts';
-import type { Poll, Reply } from './poll.ts';
+import type { Poll } from './poll.ts';
 import type { Reader } from './reader.ts';
 
-/** A reply counts only if its author may write the object. Otherwise anybody who can create a Release could keep the objects of others. */
 export class Rights {
   readonly #run: ReleaseRun;
   readonly #reader: Reader;
   readonly #poll: Poll;
+  /** The results of dry runs, by who has tried to write what. */
   readonly #tried = new Map<string, Promise<boolean>>();
 
   constructor(run: ReleaseRun, reader: Reader, poll: Poll) {
@@ -21,12 +26,12 @@ export class Rights {
     this.#poll = poll;
   }
 
-  /** The rights of a parent count too, while it is still changing the author. */
   async counts({ from, kind }: Reply, key: ObjectKey): Promise<boolean> {
     const { namespace = '', name } = this.#run.release.metadata;
     if (kind === 'makes it again')
       return await this.#mayWrite(from, { group: GROUP, kind: 'Release', namespace, name });
     if (await this.#mayWriteOnTarget(from, key)) return true;
+    // A parent that is still applying the author may be about to grant it the right, so the parent's own rights count.
     const [parent] = this.#poll.families.ancestorsOf(from);
     return (
       parent !== undefined &&
@@ -35,16 +40,16 @@ export class Rights {
     );
   }
 
-  /** A parent or set without rights on that cluster can still make a Release beside this one. */
   async #mayWriteOnTarget(author: ReleaseOrSet, key: ObjectKey): Promise<boolean> {
     const { services, release } = this.#run;
     if (services.others.sharesTarget(actingAs(author), release)) return await this.#mayWrite(author, key);
-    return this.#isNear(author) || this.#poll.families.ancestorsOf(release).includes(author);
+    // The author writes to another cluster, so it cannot be tested. It counts if it can make a Release like the asking one.
+    return this.#isInSameNamespace(author) || this.#poll.families.ancestorsOf(release).includes(author);
   }
 
-  /** Only a clear refusal is a no. */
+  /** Only a clear refusal is a no: after any other error, the author counts, so that the object is kept. */
   async #mayWrite(author: ReleaseOrSet, key: ObjectKey): Promise<boolean> {
-    if (author.kind === 'ReleaseSet' && this.#isNear(author)) return true;
+    if (author.kind === 'ReleaseSet' && this.#isInSameNamespace(author)) return true;
     const acting = actingAs(author);
     const { serviceAccountName, clusterRef } = acting.spec;
     const id = JSON.stringify([author.metadata.namespace, serviceAccountName, clusterRef, keyString(key)]);
@@ -62,13 +67,14 @@ export class Rights {
   async #tryWrite(acting: Release, key: ObjectKey): Promise<void> {
     const { services, signal } = this.#run;
     const { target, actsAs } = services.others.servicesOf(acting);
-    if (actsAs?.user === services.actsAs?.user && target.name === services.target.name) return;
+    const hasSameRights = actsAs?.user === services.actsAs?.user && target.name === services.target.name;
+    if (hasSameRights) return;
     const resource = await target.discovery.resourceFor(key.group, key.kind);
     if (resource !== undefined)
       await target.client.patch(resource, key, { type: 'merge', patch: {} }, { dryRun: true, signal });
   }
 
-  #isNear({ metadata }: ReleaseOrSet): boolean {
+  #isInSameNamespace({ metadata }: ReleaseOrSet): boolean {
     return metadata.namespace === this.#run.release.metadata.namespace;
   }
 }

@@ -1,3 +1,8 @@
+// Deletes objects in delete waves, and in each wave in the reverse order of the stages (docs/reference/deletion.md, "Prune and deletion"). The
+// next stage begins when all objects of the previous one are gone. Every step can run twice.
+//
+// Example: a Release has an operator and one of its instances. The instance is deleted first, while the operator can still remove its
+// finalizer. The operator follows, and last the RoleBinding that has allowed all this.
 import { PRUNE_CONFIRMED_BY } from '../../../api/annotations.ts';
 import type { InventoryEntry, Wait } from '../../../api/inventory.ts';
 import { describe } from '../../../api/object.ts';
@@ -17,9 +22,7 @@ import type { DeletionRun } from './deletionScope.ts';
 import type { Blocker } from './deleteRequests.ts';
 
 /**
- * Deletes objects in delete waves, and in each wave in the reverse order of the stages (docs/reference/deletion.md, "Prune and deletion"). The
- * next stage begins when all objects of the previous one are deleted. The inventory drops an object as soon as it is deleted, and records
- * what the others wait for; the caller writes it. Every step can run twice.
+ * The inventory drops an object as soon as it is deleted, and records what the others wait for. The caller writes it.
  * @returns what blocks; undefined if nothing is left to delete
  */
 export async function deleteObjects(
@@ -31,32 +34,50 @@ export async function deleteObjects(
   const deleter = new Deleter(run, options);
   const going = await deleter.holdBack(options.entries);
   reportConfirmed(run, going);
-  const remaining = (): InventoryEntry[] => {
+  const notDeletedYet = (): InventoryEntry[] => {
     const waiting = new Set(deleter.waiting);
     return going.filter((entry) => inventory.get(entry) !== undefined && !waiting.has(entry));
   };
-  const first = await deleteInOrder(deleter, going, cause === 'Delete' ? deleter.waiting : []);
-  const blocker =
-    (first?.isWaiting === true ? await deleteAwaited(run, deleter, remaining()) : undefined) ?? first;
+
+  // A prune passes objects that wait. A deletion stops at them, since the Release cannot end before they do.
+  let blocker = await deleteInOrder(deleter, going, cause === 'Delete' ? deleter.waiting : []);
+  if (blocker?.isWaiting === true) blocker = (await deleteAwaited(run, deleter, notDeletedYet())) ?? blocker;
+
   deleter.watchWaits();
   if (cause === 'Prune' && deleter.leftNamespaces.length > 0)
     await run.stored.write(withLeftNamespaces(run.stored.release.status ?? {}, deleter.leftNamespaces));
-  const rest = remaining();
-  const child = blocker?.isWaiting === true ? rest.find(isRelease) : undefined;
+  recordWaitsBehind(inventory, notDeletedYet(), blocker);
+  if (blocker !== undefined) return blocker;
+
+  const hasWaiting = deleter.waiting.length > 0;
+  // A deletion that goes on later still needs to know which objects it has left.
+  if (cause !== 'Delete' || !hasWaiting) deleter.forgetLeft();
+  return hasWaiting ? blockerOfWaits(run, inventory) : undefined;
+}
+
+/** Objects that may go, but were not reached, wait for a child Release if that is what blocks. Otherwise their earlier wait ends. */
+function recordWaitsBehind(
+  inventory: Inventory,
+  entries: readonly InventoryEntry[],
+  blocker: Blocker | undefined,
+): void {
+  const child = blocker?.isWaiting === true ? entries.find(isRelease) : undefined;
   const wait: Wait | undefined = child && {
     for: 'Object',
     why: `objects of ${describe(child)} wait, and that one is deleted first`,
   };
-  // A time limit that has passed must not begin again. That of a grace is in `graceFrom`.
-  for (const entry of rest)
-    if (entry.leaving?.wait?.until === undefined || entry.leaving.wait.for === 'Grace')
-      inventory.waits(entry, wait, entry.leaving?.graceFrom);
-  if (blocker !== undefined) return blocker;
-  if (cause !== 'Delete' || deleter.waiting.length === 0) deleter.forgetLeft();
-  return deleter.waiting.length === 0 ? undefined : blockerOfWaits(run, inventory);
+  for (const entry of entries) {
+    const before = entry.leaving?.wait;
+    // A time limit that has passed stays recorded, or it would begin again. A grace has its start in `graceFrom` instead.
+    const hasPassedLimit = before?.until !== undefined && before.for !== 'Grace';
+    if (!hasPassedLimit) inventory.waits(entry, wait, entry.leaving?.graceFrom);
+  }
 }
 
-/** A Release that is deleted first may wait for a workload of a later stage, which would then wait for that Release in turn. */
+/**
+ * Deletes out of turn the workloads that the deletion of a child Release waits for. The child comes first, and may have a Secret that such a
+ * workload names. Otherwise each would wait for the other.
+ */
 async function deleteAwaited(
   { services }: DeletionRun,
   deleter: Deleter,
@@ -74,31 +95,36 @@ export function blockerOfWaits({ release }: DeletionRun, inventory: Inventory): 
   return lines && { message: lines.join('\n'), resume: 'event', isWaiting: true };
 }
 
-/** @param barriers objects that wait, and that may need those of later stages in order to go */
+/** @param barriers objects that wait. No stage after one of them begins, since it may need those objects in order to go */
 async function deleteInOrder(
   deleter: Deleter,
   going: readonly InventoryEntry[],
   barriers: readonly InventoryEntry[],
 ): Promise<Blocker | undefined> {
+  // The Roles and bindings that allow this deletion go last.
   const rights = await ownRights(deleter.scope(), going);
   const due = new Set(going.filter((entry) => !rights.includes(entry)));
   const all = [...due, ...barriers];
   const waves = planDeletion(all, deleter.kept, await ordersOfMounted(deleter.scope().cluster, all));
   const stages = waves.flatMap((wave) => wave.stages);
-  const beforeWorkloads = waves.find(hasWorkloads)?.stages.find(({ name }) => name !== 'Instances');
   const planned = stages.flatMap(({ entries }) => entries.filter((entry) => due.has(entry)));
+  // A Namespace would take along instances that others have made in it. They go before this stage, while their operator still runs.
+  const firstStageWithOperators = waves.find(hasWorkloads)?.stages.find(({ name }) => name !== 'Instances');
+
   for (const stage of stages) {
-    const ahead =
-      stage === beforeWorkloads
-        ? await deleter.deleteAhead(await doomedInstances(deleter.scope(), planned))
-        : undefined;
+    if (stage === firstStageWithOperators) {
+      const blocker = await deleter.deleteAhead(await doomedInstances(deleter.scope(), planned));
+      if (blocker !== undefined) return blocker;
+    }
     const entries = stage.entries.filter((entry) => due.has(entry));
-    const blocker = ahead ?? (await deleter.deleteStage({ ...stage, entries }));
-    if (blocker !== undefined || entries.length < stage.entries.length) return blocker;
+    const blocker = await deleter.deleteStage({ ...stage, entries });
+    const hasBarrier = entries.length < stage.entries.length;
+    if (blocker !== undefined || hasBarrier) return blocker;
   }
-  return (
-    (await deleter.deletePutOff()) ?? (barriers.length > 0 ? undefined : await deleter.deleteRights(rights))
-  );
+
+  const blocker = await deleter.deletePutOff();
+  if (blocker !== undefined || barriers.length > 0) return blocker;
+  return await deleter.deleteRights(rights);
 }
 
 function hasWorkloads({ stages }: DeletionWave<InventoryEntry>): boolean {

@@ -1,4 +1,7 @@
 // Sends the requests of a deletion, waits for their effect, and says what blocks. deleter.ts decides which objects may go.
+//
+// Example: three objects are deleted, and one has a finalizer that stays. After a while, the blocker names that finalizer, and a watch
+// reconciles the Release when the object is gone.
 import pMap from 'p-map';
 import { DELETE_DATA, TAKEN_BACK } from '../../../api/annotations.ts';
 import { describe, storeKey } from '../../../api/object.ts';
@@ -26,7 +29,7 @@ export interface Blocker {
   isDenied?: boolean;
   /** Missing rights are all that blocks. */
   isOnlyDenied?: boolean;
-  /** Nothing has failed. */
+  /** Nothing has failed: all that blocks is a wait, such as a grace period. */
   isWaiting?: boolean;
   /** Retrying cannot help. */
   isForGood?: boolean;
@@ -51,7 +54,7 @@ export class DeleteRequests {
     this.#options = options;
   }
 
-  /** Carries out decisions. An object that has to wait becomes the obstacle. */
+  /** Carries out decisions. An object that has to wait becomes the blocker. */
   async carryOut(decisions: readonly DeletionDecision[]): Promise<Blocker | undefined> {
     return await this.deleteAll(
       decisions.flatMap((decision) => (decision.action === 'delete' ? [decision.target] : [])),
@@ -69,8 +72,8 @@ export class DeleteRequests {
       going.map(({ key }) => key),
     );
     const limit = AbortSignal.any([signal, AbortSignal.timeout(this.#options.waitMs)]);
-    const [slow, prompt] = partition(going, (target) => this.#waitsItself(target));
-    const remaining = [...slow, ...(await awaitGone(services.target, prompt, limit))];
+    const [waitingReleases, others] = partition(going, (target) => this.#isWaitingRelease(target));
+    const remaining = [...waitingReleases, ...(await awaitGone(services.target, others, limit))];
     signal.throwIfAborted();
     for (const target of going) if (!remaining.includes(target)) this.#record.deleted(target.key);
     return this.#blockerOf(
@@ -81,19 +84,22 @@ export class DeleteRequests {
   }
 
   /** Whether it is a Release whose own deletion waits, which can take hours. */
-  #waitsItself({ key }: Deletable): boolean {
+  #isWaitingRelease({ key }: Deletable): boolean {
     const { target, nextOwners } = this.#run.services;
     return target.isHome && isRelease(key) && waitsToEnd(nextOwners.releases.get(storeKey(key)));
   }
 
-  /** Deletes with the UID that was seen, so that an object that was created again meanwhile is kept. */
+  /**
+   * Deletes with the UID that was seen, so that an object that was created again meanwhile is kept.
+   * @returns `going` if the object still exists, as with a finalizer; neither field if it is gone
+   */
   async send(target: Deletable): Promise<{ going?: Deletable; error?: ApplyError }> {
     const { services, signal } = this.#run;
     const { key, resource, live } = target;
     const { uid, deletionTimestamp } = live.metadata;
     if (deletionTimestamp !== undefined) return { going: target };
     try {
-      await this.#passOn(target);
+      await this.#annotateChild(target);
       const options = { uid, propagationPolicy: 'Background', signal } as const;
       const rest = await services.target.client.delete(resource, key, options).catch(unlessGone);
       if (rest !== undefined) return { going: { ...target, live: rest } };
@@ -111,7 +117,7 @@ export class DeleteRequests {
   }
 
   /** A Release deletes its objects itself, so it has to know if a rollback deletes it, or `delete --with-data`. */
-  async #passOn({ key, resource, live }: Deletable): Promise<void> {
+  async #annotateChild({ key, resource, live }: Deletable): Promise<void> {
     const { services, release, signal } = this.#run;
     const { goingBack } = this.#options;
     const withData = deletesData(release);
@@ -144,7 +150,8 @@ export class DeleteRequests {
     return {
       message: lines.join('\n'),
       resume: errors.length > 0 ? 'retry' : 'event',
-      isWaiting: errors.length + waiting.length === 0 && remaining.every((one) => this.#waitsItself(one)),
+      isWaiting:
+        errors.length + waiting.length === 0 && remaining.every((one) => this.#isWaitingRelease(one)),
       isDenied: errors.some(({ forbidden }) => forbidden),
       isOnlyDenied: awaited.length === 0 && errors.every(({ forbidden }) => forbidden),
     };

@@ -1,3 +1,6 @@
+// Deletes objects that are only needed for a part of a rollout (docs/reference/waves.md, "Jobs").
+//
+// Example: a Job in wave 1 has `purge-order: 1`. When wave 1 is healthy, the Job is deleted, and the inventory remembers that it has run.
 import { describe } from '../../../api/object.ts';
 import {
   objectsOfPlan,
@@ -15,8 +18,8 @@ import { deleteObjects } from './deleteObjects.ts';
 const WAIT_MS = 10_000;
 
 /**
- * Deletes the objects whose purge-order is reached at the end of a wave (docs/reference/waves.md, "Jobs"). The inventory is written first, so
- * that a Job does not run twice if the controller is killed.
+ * Deletes the objects whose purge-order is reached at the end of a wave. The inventory is written first, so that a Job does not run twice
+ * if the controller is killed.
  * @param next the next wave; undefined after the last one
  * @param healthOf undefined without health assessment, and then purges do not wait
  * @throws ReconcileError `WaitingForStage` until their waves are healthy, and if an object cannot be deleted

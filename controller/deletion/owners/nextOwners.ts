@@ -1,3 +1,8 @@
+// Knows which Releases wait for objects of others, and wakes the Releases that such a wait concerns
+// (docs/reference/deletion.md, "Moving objects to another Release").
+//
+// Example: `b` renders a claim that `a` still owns. So `b` stops with a conflict, and lists the claim in `status.awaited`. That wakes `a`,
+// whose prune then hands the claim over, and wakes `b` in turn.
 import { storeKey } from '../../../api/object.ts';
 import { labelledOwner } from '../../../api/ownership.ts';
 import type { Release } from '../../../api/release.ts';
@@ -7,7 +12,6 @@ import { conditionOf } from '../../../engine/status/conditions.ts';
 import type { Reflector } from '../../../kube/watch/reflector.ts';
 import { waitsForOthers } from '../../../engine/summary/reasons.ts';
 
-/** The Releases that wait for objects of others (docs/reference/deletion.md, "Moving objects to another Release"). */
 export class NextOwners {
   readonly releases: Reflector<Release>;
   readonly #wake: (release: string) => void;
@@ -21,29 +25,21 @@ export class NextOwners {
     wake: (release: string) => void,
     sharesTarget: (one: Release, other: Release) => boolean,
   ) {
-    // Within a namespace, the UID of an object proves the cluster, even at two addresses. The server of another tenant could send any.
+    // Releases of one namespace trust each other's UIDs, even if they reach a cluster at two addresses. A Release of another tenant must
+    // have the same target, since its own server could send any UID.
     this.#areRelated = (one, other) =>
       one.metadata.namespace === other.metadata.namespace || sharesTarget(one, other);
     this.releases = releases;
     this.#wake = wake;
-    const learn = (release: Release): void => this.#learn(release, release.status?.awaited !== undefined);
     releases.addHandler({
-      onAdd: learn,
+      onAdd: (release) => this.#record(release),
       onUpdate: (release, before) => {
-        learn(release);
-        if (![stateForParents(before), ''].includes(stateForParents(release)))
-          for (const parent of this.#parentsOf(release)) this.#wake(storeKey(parent));
-        const known = new Set(stoppedBy(before));
-        if (stoppedBy(release).every((uid) => known.has(uid))) return;
-        for (const other of othersThan(release, releases.list()))
-          if (
-            (waitsForOthers(reasonOf(other)) || other.status?.unpruned !== undefined) &&
-            this.#areRelated(release, other)
-          )
-            wake(storeKey(other));
+        this.#record(release);
+        this.#wakeParents(release, before);
+        this.#wakeOwners(release, before);
       },
       onDelete: (release) => {
-        this.#learn(release, false);
+        this.#waiting.delete(release.metadata.uid);
         // A Namespace may have waited for data that has gone with the child.
         for (const parent of this.#parentsOf(release))
           if (parent.status?.unpruned !== undefined) this.#wake(storeKey(parent));
@@ -51,24 +47,41 @@ export class NextOwners {
     });
   }
 
+  #record(release: Release): void {
+    if (release.status?.awaited === undefined) this.#waiting.delete(release.metadata.uid);
+    else this.#waiting.set(release.metadata.uid, release);
+  }
+
+  #wakeParents(release: Release, before: Release): void {
+    const state = stateForParents(release);
+    if (state === undefined || state === stateForParents(before)) return;
+    for (const parent of this.#parentsOf(release)) this.#wake(storeKey(parent));
+  }
+
+  /** If a Release has stopped at another object, its owner may be one that waits itself, and can now hand the object over. */
+  #wakeOwners(release: Release, before: Release): void {
+    const known = new Set(stoppedBy(before));
+    if (stoppedBy(release).every((uid) => known.has(uid))) return;
+    for (const other of othersThan(release, this.releases.list())) {
+      const isWaiting = waitsForOthers(reasonOf(other)) || other.status?.unpruned !== undefined;
+      if (isWaiting && this.#areRelated(release, other)) this.#wake(storeKey(other));
+    }
+  }
+
   /** The Releases that have applied this one, from the nearest on. */
   #parentsOf(release: Release): Release[] {
+    // The loop also visits what it adds, and the set ends a cycle.
     const line = new Set([release]);
     for (const child of line) line.add(this.releases.get(labelledOwner(child)) ?? child);
     return [...line].slice(1);
   }
 
-  #learn(release: Release, isWaiting: boolean): void {
-    if (isWaiting) this.#waiting.set(release.metadata.uid, release);
-    else this.#waiting.delete(release.metadata.uid);
-  }
-
   /**
    * The Releases that wait, with the UIDs of the objects.
-   * @param options `onlyStopped`: without those that could not apply the objects yet
+   * @param options `onlyStopped`: only those that have stopped at the objects with a conflict, and not those that have yet to reach them
    */
   waitingFor(release: Release, { onlyStopped = false } = {}): (Neighbor & { awaits: ReadonlySet<string> })[] {
-    return this.#near(release)
+    return this.#waitingBeside(release)
       .filter((other) => !onlyStopped || stoppedBy(other).length > 0)
       .map((other) => ({ ...asNeighbor(other, release), awaits: new Set(other.status?.awaited) }));
   }
@@ -80,10 +93,10 @@ export class NextOwners {
 
   /** Reconciles the Releases that wait, after this one has given up objects. */
   wakeFor(release: Release): void {
-    for (const other of this.#near(release)) this.#wake(storeKey(other));
+    for (const other of this.#waitingBeside(release)) this.#wake(storeKey(other));
   }
 
-  #near(release: Release): Release[] {
+  #waitingBeside(release: Release): Release[] {
     return othersThan(release, [...this.#waiting.values()]).filter((other) =>
       this.#areRelated(release, other),
     );
@@ -99,12 +112,15 @@ function usersAwaitedBy({ status }: Release): string[] {
   return status?.unpruned?.objects.flatMap(({ users = [] }) => users) ?? [];
 }
 
-/** Its parents may wait for a Release with their prune or a gate: for its deletion, or for its conflict. */
-function stateForParents(release: Release): string {
+/**
+ * What the prune or a gate of its parents depends on, as a text to compare: how far the deletion of the Release is, or that it has stopped
+ * with a conflict. It is undefined otherwise.
+ */
+function stateForParents(release: Release): string | undefined {
   const { metadata } = release;
   if (metadata.deletionTimestamp !== undefined)
     return JSON.stringify([reasonOf(release), waitsToEnd(release), usersAwaitedBy(release)]);
-  return stoppedBy(release).length > 0 ? 'stopped' : '';
+  return stoppedBy(release).length > 0 ? 'stopped' : undefined;
 }
 
 function reasonOf({ status }: Release): string | undefined {

@@ -53,7 +53,7 @@ test('The list has what differs from the cluster, and only that is tested', asyn
   await kubectl('delete configmap deleted');
   await kubectl('create configmap handmade');
   const requests = await requestsOf(async () => {
-    const said = await apply(0, maps({ same: '1', edited: '1', changed: '2', deleted: '1', unmanaged: '1' }));
+    const said = await apply(0, maps({ same: '1', edited: '1', changed: '2', deleted: '1', handmade: '1' }));
     expect(listIn(said)?.toSorted()).toEqual([
       '  1 object unchanged',
       '  change    ConfigMap changed',

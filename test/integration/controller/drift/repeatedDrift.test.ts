@@ -23,13 +23,19 @@ test(
     const isGreen = (object: { [field: string]: unknown }): boolean =>
       (object['data'] as { color: string }).color === 'green';
     const warned = releases.event('Warning', 'Contested', 'the field manager rival');
-    const edits = await repeatUntil(warned, async (edit) => {
+    const editAndAwaitCorrection = async (edit: number) => {
       await releases.cluster.api.must('PATCH', `${collection}/web?fieldManager=rival`, {
         data: { color: `red-${edit}` },
       });
       await releases.cluster.api.waitForNamed(collection, 'web', isGreen);
-    });
+    };
+    const began = performance.now();
+    const edits = await repeatUntil(warned, editAndAwaitCorrection);
     expect(edits).toBeGreaterThan(100);
+    const further = 10;
+    for (let edit = 1; edit <= further; edit++) await editAndAwaitCorrection(edits + edit);
+    // Each correction after the first hundred needs a second. A slow machine only takes longer.
+    expect((performance.now() - began) / 1000).toBeGreaterThan(edits + further - 101);
     const event = await warned;
     expect(event['note']).toContain('ConfigMap web in');
   },

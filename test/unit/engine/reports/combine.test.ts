@@ -92,8 +92,15 @@ describe('Combined reports', () => {
   it('are stored at once if a state changes, later for numbers, and never for a newer sample alone', () => {
     const stored = combineReports([pod('a', { outbox_messages: 1 })], undefined, { now: NOW, wanted: [] });
     const later = new Date(NOW.getTime() + 5000);
-    const next = (answer: object) =>
-      urgencyOf(combineReports([pod('a', answer)], stored, { now: later, wanted: [] }), stored);
+    const sampledLater = (answer: object) => {
+      const { sample, ...rest } = pod('a', answer);
+      return combineReports([{ ...rest, sample: sample && { ...sample, at: later } }], stored, {
+        now: later,
+        wanted: [],
+      });
+    };
+    const next = (answer: object) => urgencyOf(sampledLater(answer), stored);
+    expect(sampledLater({ outbox_messages: 1 }).sampledAt).not.toBe(stored.sampledAt);
     expect(next({ outbox_messages: 1 })).toBe('not at all');
     expect(next({ outbox_messages: 2 })).toBe('soon');
     expect(next({ outbox_messages: 2, ready: false })).toBe('now');
