@@ -3,7 +3,7 @@ import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts'
 import { isOwnedBy } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { claimsIn, isClaim, isFromTemplates, objectsNamedBy } from '../../engine/plan/successors.ts';
-import type { PruneCandidate, User } from '../../engine/prune/snapshot.ts';
+import type { PruneCandidate, Consumer } from '../../engine/prune/snapshot.ts';
 import { asUser, isOver } from '../../engine/prune/users.ts';
 import { wasHook } from '../../engine/objects/markHook.ts';
 import { CONCURRENCY } from '../cluster/cluster.ts';
@@ -44,9 +44,9 @@ export interface UserSearch {
 export async function usersIn(
   related: RelatedCache,
   search: UserSearch,
-): Promise<{ users: User[]; isUnseen: boolean }> {
+): Promise<{ users: Consumer[]; isUnseen: boolean }> {
   const { namespace, used, claims } = search;
-  const read = async (types: typeof WRITTEN): Promise<User[]> => {
+  const read = async (types: typeof WRITTEN): Promise<Consumer[]> => {
     const lists = await Promise.all(types.map((type) => related.list(type, namespace)));
     return await usersAmong(
       related,
@@ -80,7 +80,7 @@ async function usersAmong(
   related: RelatedCache,
   objects: readonly KubeObject[],
   { release, used, claims }: UserSearch,
-): Promise<User[]> {
+): Promise<Consumer[]> {
   const keys = new Set(used.map(keyString));
   const allClaims = [...claims, ...used.filter(isClaim)];
   const isOfInterest = (object: KubeObject): boolean =>
@@ -90,7 +90,7 @@ async function usersAmong(
   // No inventory lists a hook, so one that hangs would keep the objects of its deleted Release for ever.
   const isOwnHook = (object: KubeObject): boolean =>
     release?.metadata.deletionTimestamp !== undefined && wasHook(object) && isOwnedBy(object, release);
-  const describe = async (object: KubeObject): Promise<User[]> => {
+  const describe = async (object: KubeObject): Promise<Consumer[]> => {
     const owners = await related.ownersOf(object);
     const user = [object, ...owners.live].some(isOwnHook) ? undefined : asUser(object, owners, allClaims);
     return user === undefined ? [] : [{ ...user, isHidden: related.isHidden(object) }];

@@ -1,3 +1,6 @@
+// Reads the live objects of inventory entries, and tells an object that is gone from one that cannot be read.
+//
+// Example: an entry names a Widget of `example.com/v1beta1`, and the CRD now serves only `v1`. The Widget is read in `v1`, and still exists.
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { type KubeObject, type ObjectKey, metadataWith } from '../../api/object.ts';
 import { isDefinition } from '../../engine/objects/types.ts';
@@ -17,10 +20,6 @@ export interface Deletable extends LiveObject {
   key: ObjectKey;
 }
 
-/**
- * Reads the live objects of inventory entries, in the version in which their types are served now: if a type has moved to another
- * version, its objects still exist.
- */
 export class LiveObjects {
   readonly #cluster: TargetCluster;
   readonly #signal: AbortSignal;
@@ -42,6 +41,7 @@ export class LiveObjects {
     } catch (error) {
       if (!isUnserved(error)) throw error;
     }
+    // The cached list of types may be out of date, so it is read again before the type counts as gone.
     this.#refresh(entry.group);
     const found = await this.#look(entry);
     return found === 'no type' ? undefined : found;

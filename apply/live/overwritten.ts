@@ -20,19 +20,19 @@ import { CONCURRENCY } from '../cluster/cluster.ts';
 
 export interface Overwritten {
   live: KubeObject;
-  /** See nameOfKey. */
+  /** The keys that would be overwritten, each with the name of its Secret. */
   keys: string[];
 }
 
 /**
- * It compares with the final objects, since only those tell an edit from what a mutation has set, or from a field that Convoy ignores.
- * @param isAtRest true for a Secret that is known to be as the render has it
+ * Compares each live Secret with the object that Convoy would apply. The output of helm would not do, since a mutation may have changed it.
+ * @param needsNoRead true for a Secret that is known to be as the render has it
  */
 export async function overwrittenOn(
   client: KubeClient,
   release: Release,
   { objects, chart }: { objects: readonly KubeObject[]; chart?: Omit<ChartRender, 'renderRef'> | undefined },
-  isAtRest: (planned: PlannedObject) => boolean = () => false,
+  needsNoRead: (planned: PlannedObject) => boolean = () => false,
 ): Promise<Overwritten[]> {
   const { status = {} } = release;
   const known = status.chart?.renders.find(({ input }) => input === chart?.input);
@@ -40,11 +40,12 @@ export async function overwrittenOn(
   const isApplied = isAppliedVersion(status, known.renderRef);
   const compare = async (planned: PlannedObject): Promise<Overwritten[]> => {
     const { key, object, updatePolicy, yielded = [], allowed = [], placeholders = [] } = planned;
-    if (updatePolicy === 'Once' || isAtRest(planned)) return [];
+    if (updatePolicy === 'Once' || needsNoRead(planned)) return [];
     const live = await findLive(client, SECRETS, key).catch(unless(isForbidden));
     if (live === undefined) return [];
     const generated = keptKeysOf(chart, object);
-    // Until the render is applied, its other values differ from the live ones anyway. So only generated keys count then.
+    // Fields that Convoy leaves to others do not count. Until the render is applied, its ordinary values differ from the live ones
+    // anyway, so only generated keys count then.
     const keys = lostKeys(withoutPaths(live, [...yielded, ...allowed, ...placeholders]), object)
       .filter(({ name, how }) => how === 'overwritten' && (isApplied || generated.includes(name)))
       .map(({ name }) => nameOfKey(object, name));

@@ -2,6 +2,8 @@
 //
 // Example: a chart is upgraded, and has a pre-upgrade and a post-upgrade hook. Both belong to the sync. The second waits until all objects
 // are healthy. A later sync request for the same values runs neither, because they have passed for that input of the chart.
+//
+// In the status of a hook, `object` is set only for the hook of a chart.
 import { isHealthOff } from '../../api/command.ts';
 import type { HookStatus, Release } from '../../api/release.ts';
 import { type Hook, isRollbackPhase } from '../../engine/hooks/hook.ts';
@@ -9,7 +11,7 @@ import { runningMigration } from '../../engine/hooks/running.ts';
 import { UNTIL_HEALTHY, waitsForHealth, type HookRecord, type WantedSync } from '../../engine/hooks/sync.ts';
 import { passedFor } from '../../engine/status/chartStatus.ts';
 import { isTargetEmpty } from '../../engine/status/installation.ts';
-import type { CurrentRender, ReleaseRun } from '../run/run.ts';
+import { type CurrentRender, isStranded, type ReleaseRun } from '../run/run.ts';
 import { type StartOf } from './hookRunner.ts';
 import { helmPhasesOf } from '../../engine/objects/helmAnnotations.ts';
 import { isGoingBack } from './rollbackHooks.ts';
@@ -78,8 +80,7 @@ export function whyHeld(
 
   const { postSync = [], syncFailed = [] } = run.release.spec.lifecycleHooks ?? {};
   const isOfSpec = (phase === 'postSync' ? postSync : syncFailed).some((hook) => hook.name === name);
-  const isStrandedVersion = next !== undefined;
-  if (isStrandedVersion && isOfSpec && record.sync?.specDigest !== wanted.specDigest)
+  if (isStranded({ next }) && isOfSpec && record.sync?.specDigest !== wanted.specDigest)
     return 'it does not start, since spec.lifecycleHooks is now that of a later version';
   return undefined;
 }

@@ -98,7 +98,10 @@ async function inspectByExtent(
       return await assessWithoutApply(context, current);
     case 'Applied': {
       const render = { renderRef: current.rendered.renderRef, revision: current.revision };
-      return { ...(await inspect(context, current)), applied: { render, by: 'Before', plan: current.plan } };
+      return {
+        ...(await inspect(context, current)),
+        applied: { render, by: 'EarlierReconcile', plan: current.plan },
+      };
     }
   }
 }

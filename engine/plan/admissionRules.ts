@@ -109,8 +109,7 @@ const IDLE_LABELS = [
 /** What admission may decide by, without what changes with any version: annotations, certificates, and labels such as a commit. */
 export function substanceOf(object: KubeObject): object {
   const labels = Object.entries(omit(object.metadata.labels ?? {}, ...IDLE_LABELS)).map(
-    ([name, value]) =>
-      [name, /\d/.test(String(value)) && !name.startsWith('pod-security.') ? 'any' : value] as const,
+    ([name, value]) => [name, /\d/.test(value) && !name.startsWith('pod-security.') ? 'any' : value] as const,
   );
   const webhooks = listAt(object, ['webhooks'])
     .filter(isMap)

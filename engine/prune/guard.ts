@@ -51,6 +51,7 @@ export function holdAsGuard(
   // Some operators put no owner on the pods of a database.
   const ownerOf = ({ uids, isOfRelease }: GuardedPod): PruneCandidate | undefined =>
     fates.entryAmong(uids) ?? (isOfRelease ? undefined : running.find(isWellKnownDatabase));
+  // The owners of the pods that no other policy would guard.
   const exposed = pods.filter(({ hasOtherPolicy }) => !hasOtherPolicy).map(ownerOf);
   const store = running.find((one) => exposed.includes(one));
   if (store === undefined) return undefined;

@@ -1,3 +1,6 @@
+// Recognizes the objects of Convoy itself, which no Release deletes.
+//
+// Example: a Release installs Convoy from Git, and a bad commit removes that folder. The prune leaves the controller and its CRDs.
 import { RULES_LABEL } from '../../api/annotations.ts';
 import { GROUP } from '../../api/group.ts';
 import { isNamespace, keyOf, type KubeObject } from '../../api/object.ts';

@@ -1,3 +1,6 @@
+// Tells a claim or volume that a user has made by hand from one that a tool manages.
+//
+// Example: a Release adopts the claim `data`, which has no label of Helm, Flux or Argo CD. The claim gets a mark, and Convoy never deletes it.
 import { EXISTED_BEFORE, RELEASE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { isApplied } from '../plan/deletion.ts';

@@ -7,10 +7,10 @@ import { MAX_USERS } from '../../api/limits.ts';
 import { describe, isNamespace, keyOf, keyString, type ObjectKey } from '../../api/object.ts';
 import { isClaim, userOf } from '../plan/successors.ts';
 import { isConfirmedDespiteUse } from './confirmation.ts';
-import { DataHolds } from './dataHolds.ts';
+import type { DataHolds } from './dataHolds.ts';
 import type { Fates, Hold } from './hold.ts';
 import { findRelative } from './relatives.ts';
-import { isDeletion, type PruneCandidate, type Snapshot, type User } from './snapshot.ts';
+import { isDeletion, type PruneCandidate, type Snapshot, type Consumer } from './snapshot.ts';
 
 /** What a decision knows besides the object. */
 export interface UseScope {
@@ -27,6 +27,7 @@ export function usesOf(entry: PruneCandidate, scope: UseScope): Hold[] {
   const canBeUsed = entry.group === '' || owned.length > 0;
   if (!canBeUsed || isConfirmedDespiteUse(entry, release)) return [];
 
+  // A pruned Namespace waits for the workloads in it that have claims.
   if (isNamespace(entry) && !isDeletion(scope.snapshot)) {
     const withClaims = users.filter(({ key, claims }) => key.namespace === entry.name && claims.length > 0);
     return withClaims.flatMap((user) => useBy(user, entry, 'a claim in it', scope) ?? []);
@@ -75,12 +76,18 @@ function usesOfKey(
 }
 
 /** The hold of one live workload; undefined if it holds nothing. */
-function useBy(user: User, entry: PruneCandidate, what: string, { fates, data }: UseScope): Hold | undefined {
+function useBy(
+  user: Consumer,
+  entry: PruneCandidate,
+  what: string,
+  { fates, data }: UseScope,
+): Hold | undefined {
   const { key, uids, state, isEnding, isHidden = false, goesWith } = user;
   // The workload, or one of its owners, if that leaves this Release too.
   const leaving = fates.entryAmong(uids);
   if (leaving !== undefined) {
     const goesWithObject = leaving === entry;
+    // If the workload, such as an operator, waits for this very object to go, the two would wait for each other.
     const waitsForObject = fates.waitOf(leaving)?.for === 'Object' && data.resourceBefore(leaving) === entry;
     if (fates.fateOf(leaving) === 'go' || goesWithObject || waitsForObject) return undefined;
   }

@@ -1,12 +1,25 @@
-// Decides the state of a rollout, and from that which render the controller applies. The state is Progressing, Succeeded, Failed or
-// RolledBack (docs/reference/applying.md, "The state of a rollout").
+// Decides the state of a rollout, and from that which render the controller applies (docs/reference/applying.md, "The state of a rollout").
+//
+// | state | it becomes |
+// |---|---|
+// | Progressing | Succeeded, when all objects are healthy and the postSync hooks have passed |
+// | Progressing | RolledBack or else Failed, when a wave or a postSync hook fails, or an object is unhealthy at the deadline |
+// | Failed | Succeeded if the objects recover, or RolledBack at the deadline |
+// | Succeeded | Failed or RolledBack, only if a wave fails |
+// | any | Progressing, for another render, a forced sync, or after a pin |
 //
 // Example: v2 has a deadline of 5 minutes, and the policy OnReleaseFailure. While its pods crash, the decision is Progressing, with "apply
 // the render". After 5 minutes it is RolledBack, with "apply the last healthy render". It stays so until the source gives another render.
 import { formatDuration } from '../../api/duration.ts';
 import { ROLLOUT_OUTCOME } from '../../api/failureText.ts';
 import { onWaveFailure } from '../waves/gate.ts';
-import { allHealthy, anyUnhealthy, type Rollout, type DecisionInput } from './rollout.ts';
+import {
+  allHealthy,
+  anyUnhealthy,
+  type DecisionInput,
+  type PostSyncVerdict,
+  type Rollout,
+} from './rollout.ts';
 import { rollsBack } from '../objects/policy.ts';
 import { omit } from '../objects/value.ts';
 
@@ -29,17 +42,17 @@ export interface RolloutDecision {
 
 /** The controller calls this before and after it applies a render. With its own result as input, the decision stays the same. */
 export function decideRollout(input: DecisionInput): RolloutDecision {
-  const judged = judge(rolloutToJudge(input), input);
-  return { ...judged, apply: renderToApply(judged.rollout, input) };
+  const next = nextRollout(currentRollout(input), input);
+  return { ...next, apply: renderToApply(next.rollout, input) };
 }
 
 /** Whether the decision depends on `target`, so that the caller has to look it up in the render store. */
 export function asksForTarget(input: DecisionInput): boolean {
   const { isPinned, rollback, waveFailure } = input;
-  const rollout = rolloutToJudge(input);
+  const rollout = currentRollout(input);
   if (rollout === undefined || isPinned || !rollsBack(rollback) || rollout.state === 'RolledBack')
     return false;
-  if (waveFailure === undefined) return judgeRollout(rollout, input).outcome === 'failed';
+  if (waveFailure === undefined) return outlookOf(rollout, input).outcome === 'failed';
   return rollback === 'OnWaveFailure' || isOverdue(rollout, input);
 }
 
@@ -51,7 +64,7 @@ export function beginApply(rollout: Rollout, input: Pick<DecisionInput, 'deadlin
 }
 
 /** The stored rollout, or a new one if the render has changed, a user has forced a sync, or a pin was removed. */
-function rolloutToJudge(input: DecisionInput): Rollout | undefined {
+function currentRollout(input: DecisionInput): Rollout | undefined {
   const { rollback, before, isPinned, wasPinned, isForced, renderRef } = input;
   if (rollback === undefined) return undefined;
   if (isPinned) return before;
@@ -74,34 +87,35 @@ function withoutPauses(rollout: Rollout, { health, now }: DecisionInput): Rollou
   return pausedAt === undefined ? rollout : { ...running, startedAt: rollout.startedAt + now - pausedAt };
 }
 
-type Judged = Pick<RolloutDecision, 'rollout' | 'requeueAt'>;
+type Next = Pick<RolloutDecision, 'rollout' | 'requeueAt'>;
 
-function judge(rollout: Rollout | undefined, input: DecisionInput): Judged {
-  if (input.isPinned) return { rollout: judgePinned(rollout, input) };
+function nextRollout(rollout: Rollout | undefined, input: DecisionInput): Next {
+  if (input.isPinned) return { rollout: nextOfPinned(rollout, input) };
   if (rollout === undefined) return { rollout };
   const { waveFailure } = input;
   const hasWaveFailed = waveFailure !== undefined && rollout.state !== 'RolledBack';
-  return judgeByHealthAndTime(hasWaveFailed ? failByWave(rollout, waveFailure, input) : rollout, input);
+  return afterHealthAndTime(hasWaveFailed ? failByWave(rollout, waveFailure, input) : rollout, input);
 }
 
 /** A pin has no deadline, and leaves the stored rollout as it is. Only a failed wave of the pinned render is recorded. */
-function judgePinned(stored: Rollout | undefined, input: DecisionInput): Rollout | undefined {
+function nextOfPinned(stored: Rollout | undefined, input: DecisionInput): Rollout | undefined {
   const { waveFailure, rollback, renderRef } = input;
   if (waveFailure === undefined || rollback === undefined) return stored;
   const ofPin = stored?.renderRef === renderRef ? stored : progressing(renderRef, input);
   return failByWave(ofPin, waveFailure, input);
 }
 
-function judgeByHealthAndTime(rollout: Rollout, input: DecisionInput): Judged {
-  const { outcome, requeueAt } = judgeRollout(rollout, input);
-  if (outcome === 'failed') return { rollout: failByDeadline(rollout, input) };
+function afterHealthAndTime(rollout: Rollout, input: DecisionInput): Next {
+  const { outcome, requeueAt } = outlookOf(rollout, input);
+  if (outcome === 'failed') return { rollout: failByDeadlineOrHook(rollout, input) };
   if (outcome === 'succeeded') return { rollout: succeeded(rollout) };
   return { rollout, ...(requeueAt === undefined ? {} : { requeueAt }) };
 }
 
 /** Whether the deadline has already passed when a wave fails. */
 function isOverdue(rollout: Rollout, input: DecisionInput): boolean {
-  return judgeRollout({ ...rollout, state: 'Failed' }, input).outcome === 'failed';
+  // The failed wave is about to make the rollout Failed, so it is judged in that state.
+  return outlookOf({ ...rollout, state: 'Failed' }, input).outcome === 'failed';
 }
 
 function renderToApply(
@@ -131,20 +145,19 @@ function succeeded(rollout: Rollout): Rollout {
 }
 
 /**
- * Handles a missed deadline: the rollout becomes RolledBack if the policy and the render store allow it, otherwise
+ * Handles a missed deadline or a failed postSync hook: the rollout becomes RolledBack if the policy and the render store allow it, otherwise
  * Failed (docs/reference/rollout.md, "What happens when it fails").
  */
-function failByDeadline(rollout: Rollout, input: DecisionInput): Rollout {
+function failByDeadlineOrHook(rollout: Rollout, input: DecisionInput): Rollout {
   const { rollback, deadlineMs = 0, target, health, postSync, applyFailure } = input;
   const canRollBack = rollsBack(rollback) && 'renderRef' in target;
   if (rollout.state === 'Failed' && !canRollBack) return rollout;
-  const why: Why =
-    typeof postSync === 'object'
-      ? ['a postSync hook failed', postSync.failed]
-      : [
-          `release did not become healthy within ${formatDuration(deadlineMs)}`,
-          applyFailure ?? health?.unhealthy ?? '',
-        ];
+  const why: Why = hasFailedHook(postSync)
+    ? ['a postSync hook failed', postSync.failed]
+    : [
+        `release did not become healthy within ${formatDuration(deadlineMs)}`,
+        applyFailure ?? health?.unhealthy ?? '',
+      ];
   return asFailed(rollout, canRollBack, why, input);
 }
 
@@ -192,11 +205,16 @@ function consequence(isRolledBack: boolean, { rollback, isPinned, target }: Deci
   return 'none' in target ? `${notRolledBack}: ${target.none}` : notRolledBack;
 }
 
+function hasFailedHook(postSync: PostSyncVerdict): postSync is { failed: string } {
+  return postSync !== undefined && postSync !== 'pending';
+}
+
 /** Interval at which a running rollout is checked, even without events (ms). */
 const LOOK_EVERY_MS = 10_000;
 
-export interface RolloutVerdict {
-  outcome: 'waits' | 'succeeded' | 'failed';
+/** What health and time mean for a rollout now. */
+interface Outlook {
+  outcome: 'unchanged' | 'succeeded' | 'failed';
   /** When to check again at the latest, in epoch milliseconds; if absent, events trigger the next check. */
   requeueAt?: number;
 }
@@ -205,11 +223,12 @@ export interface RolloutVerdict {
  * Evaluates the health and the deadline of a rollout. Succeeded and RolledBack are final. A Failed rollout can still
  * succeed if all objects become healthy, or be rolled back at the deadline after a failed wave.
  */
-function judgeRollout({ state, renderRef, startedAt }: Rollout, input: DecisionInput): RolloutVerdict {
+function outlookOf({ state, renderRef, startedAt }: Rollout, input: DecisionInput): Outlook {
   const { health, applyFailure, postSync, deadlineMs, rollback, now } = input;
-  if (state === 'Succeeded' || state === 'RolledBack') return { outcome: 'waits' };
-  if (typeof postSync === 'object') return { outcome: 'failed' };
-  if (postSync === undefined && allHealthy(health, renderRef)) return { outcome: 'succeeded' };
+  if (state === 'Succeeded' || state === 'RolledBack') return { outcome: 'unchanged' };
+  if (hasFailedHook(postSync)) return { outcome: 'failed' };
+  const haveHooksPassed = postSync === undefined;
+  if (haveHooksPassed && allHealthy(health, renderRef)) return { outcome: 'succeeded' };
 
   // For a rollout that has failed already, the deadline only matters if a rollback follows.
   const hasDeadline = deadlineMs !== undefined && (state === 'Progressing' || rollsBack(rollback));
@@ -221,5 +240,5 @@ function judgeRollout({ state, renderRef, startedAt }: Rollout, input: DecisionI
     now < deadline ? deadline : Infinity,
     state === 'Progressing' ? now + LOOK_EVERY_MS : Infinity,
   );
-  return { outcome: 'waits', ...(requeueAt === Infinity ? {} : { requeueAt }) };
+  return { outcome: 'unchanged', ...(requeueAt === Infinity ? {} : { requeueAt }) };
 }

@@ -1,5 +1,6 @@
 // Decides whether a chart is rendered as a Helm install or as an upgrade (docs/reference/hooks.md, "Install or upgrade"). An *installation*
-// is a release name in a namespace whose objects exist. chartStatus.ts explains the records of the renders.
+// is a release name in a namespace whose objects exist. The status has a record of each render of the chart. It is *superseded* once
+// another input has begun, and *lost* if its target has been replaced since.
 //
 // Example: a new Release takes over a chart that helm has installed as revision 4. The status knows no installation, so the controller asks
 // the cluster. If the live objects are those of the wanted chart, it is rendered as revision 4 without hooks, and else as an upgrade to 5.

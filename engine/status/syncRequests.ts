@@ -64,7 +64,7 @@ export function withRequestTaken(release: Release, request: SyncRequest, now: st
   const taken = entryOf(release, request, now);
   const sync = { recent: [taken, ...recent].slice(0, SYNC_HISTORY) };
   const next: ReleaseStatus = { ...omit(status, 'hungRender'), sync };
-  if (status.attempt !== undefined) next.attempt = withoutRequest(status.attempt);
+  if (status.attempt !== undefined) next.attempt = omit(status.attempt, 'request');
   return next;
 }
 
@@ -112,7 +112,7 @@ export function finishRequests({ sync, active }: Requests, result: string): Requ
   return { sync: endRequests(known, result), active: undefined };
 }
 
-/** The requests after a reconcile that stopped early. */
+/** The requests after a reconcile that has stopped early. A stop with a `stage` is a failure, and one without is a wait. */
 export function requestsAfterStop(requests: Requests, stop: Stop): Requests {
   const { sync, active } = requests;
   const { stage, reason, message } = stop;
@@ -156,9 +156,4 @@ function withResult(sync: SyncStatus | undefined, id: string, result: string): S
       request.id === id ? { ...request, result: result.slice(0, MAX_RESULT) } : request,
     ),
   };
-}
-
-export function withoutRequest(attempt: Attempt): Attempt {
-  const { request: _, ...rest } = attempt;
-  return rest;
 }

@@ -1,5 +1,13 @@
 // Writes the fields of the status from which api/version.ts computes the phases of the versions, and the history.
 //
+// | field | what it stores |
+// |---|---|
+// | `lastAttempted` | the *wanted* version, which the source or the pin gave last |
+// | `lastSuccessful` | the *applied* version, whose objects were all sent |
+// | `lastHealthy` | the *fallback*. That is the last version that has *passed*; with `healthAssessment.wait: false`, the last that was applied |
+// | `probation` | the version that is *baking*: it has passed, but its pods are still checked for crashes |
+// | `unproven` in the history | that a version has not passed |
+//
 // Example: a reconcile renders v2, so v2 becomes `lastAttempted`. When its last wave is applied, it becomes `lastSuccessful`, and gets an
 // entry in the history that is `unproven`. When it passes, it becomes `lastHealthy`, and its entry loses that mark.
 import { isHealthOff } from '../../api/command.ts';
@@ -43,7 +51,7 @@ export function versionFieldsOf(
 ): Fields<'lastAttempted' | 'lastSuccessful' | 'lastHealthy' | 'history' | 'replaced' | 'knownSince'> {
   const { status: before = {} } = release;
   const { applied } = progress;
-  const appliedNow = applied?.by === 'Before' ? undefined : applied?.render;
+  const appliedNow = applied?.by === 'EarlierReconcile' ? undefined : applied?.render;
   return {
     lastAttempted: lastAttemptedOf(before.lastAttempted, progress, now),
     lastSuccessful: recordOf(before.lastSuccessful, appliedNow, now),
@@ -57,8 +65,11 @@ export function versionFieldsOf(
   };
 }
 
-/** The bake, and the history with the mark of each version that has not passed. @param after the rest of the next status */
-export function proofFieldsOf(
+/**
+ * Says which version is baking, and which versions of the history have passed.
+ * @param after the next status, without these two changes
+ */
+export function passedFieldsOf(
   release: Release,
   after: ReleaseStatus,
   progress: Progress,
@@ -66,22 +77,23 @@ export function proofFieldsOf(
 ): Fields<'probation' | 'history'> {
   const probation = bakeOf(release, after, { hasPods: progress.hasPods === true, now: at });
   const passed = passesNow(release, progress) ?? lastPassed(release);
-  const withProof = (entry: HistoryEntry): HistoryEntry => {
+  const withVerdict = (entry: HistoryEntry): HistoryEntry => {
     if (entry.renderRef === passed?.renderRef) return omit(entry, 'unproven');
+    // A version whose pods have kept crashing while it was baking no longer counts as passed.
     return hasCrashed(defined({ probation }), entry.renderRef) ? { ...entry, unproven: true } : entry;
   };
-  return { probation, history: after.history?.map(withProof) };
+  return { probation, history: after.history?.map(withVerdict) };
 }
 
-/** The version that this reconcile has seen healthy, if that counts as a proof. */
+/** The version that passes in this reconcile: it was seen healthy, and nothing puts that in doubt. */
 function passesNow({ status: before = {} }: Release, progress: Progress): RenderId | undefined {
   const healthy = valueIn(progress.healthy);
   // An emergency edit may be all that keeps the render healthy.
   if (healthy === undefined || before.allowedDrift !== undefined) return undefined;
-  // A version that has crashed looks healthy between two crashes. Only while it is wanted does a crash check come first.
-  const isUnchecked =
-    hasCrashed(before, healthy.renderRef) && healthy.renderRef !== progress.render?.renderRef;
-  return isUnchecked ? undefined : healthy;
+  // A version that has crashed looks healthy between two crashes. It passes again only if its pods were checked for crashes in this
+  // reconcile, which happens only for the render that the reconcile works on.
+  const werePodsChecked = healthy.renderRef === progress.render?.renderRef;
+  return hasCrashed(before, healthy.renderRef) && !werePodsChecked ? undefined : healthy;
 }
 
 function lastHealthyOf(release: Release, progress: Progress, now: string): RenderRecord | undefined {
@@ -102,22 +114,26 @@ function recordOf(
   return render === undefined || before?.renderRef === render.renderRef ? before : { ...render, at: now };
 }
 
-/** If the reconcile has no render, the last one stays. `at` is the time since which the render is tried, or fails in the same way. */
+/**
+ * The wanted version. If the reconcile has no render, the last one stays. `at` is the time since which the render is tried, or has failed in
+ * the same way.
+ * @param stored as last written, which may have been in the middle of this reconcile, and then without its failure
+ */
 function lastAttemptedOf(
-  before: LastAttempted | undefined,
+  stored: LastAttempted | undefined,
   progress: Progress,
   now: string,
 ): LastAttempted | undefined {
-  const { render, attemptedBefore = before } = progress;
-  let current = before;
+  const { render, attemptedBefore: ofLastReconcile = stored } = progress;
+  let current = stored;
   if (render !== undefined)
-    current = { ...render, at: before?.renderRef === render.renderRef ? before.at : now };
+    current = { ...render, at: stored?.renderRef === render.renderRef ? stored.at : now };
 
   const failure = failureIn(progress);
   if (failure === undefined) return current;
   const failsAsBefore =
-    attemptedBefore?.failure?.message === failure.message && attemptedBefore.renderRef === current?.renderRef;
-  return { ...current, at: failsAsBefore ? attemptedBefore.at : now, failure };
+    ofLastReconcile?.failure?.message === failure.message && ofLastReconcile.renderRef === current?.renderRef;
+  return { ...current, at: failsAsBefore ? ofLastReconcile.at : now, failure };
 }
 
 function failureIn({ stop, rolloutFailure = '' }: Progress): Failure | undefined {
@@ -130,18 +146,23 @@ function failureIn({ stop, rolloutFailure = '' }: Progress): Failure | undefined
   return rolloutFailure === '' ? undefined : { stage: 'Rollout', message: cut(rolloutFailure) };
 }
 
-/** `status.replaced` names the change that removes objects. Renders in a row that were never applied completely count as one change. */
+/**
+ * `status.replaced` says when a new render has replaced the applied one, and which revision that had. A prune takes this as the moment at
+ * which objects have left the source. If v1 runs, v2 sets it to the revision of v1. If v3 comes before v2 is applied, it stays.
+ */
 function replacedOf(before: ReleaseStatus, { render }: Progress, at: string): ReleaseStatus['replaced'] {
   const applied = appliedVersion(before);
-  if (render === undefined || applied === undefined || isWantedVersion(before, render.renderRef))
-    return before.replaced;
+  const isNewRender = render !== undefined && !isWantedVersion(before, render.renderRef);
+  if (!isNewRender || applied === undefined) return before.replaced;
+  // The wanted version has the later revision if commits have followed that changed no object.
   if (runsWantedVersion(before)) return { revision: wantedVersion(before)?.revision ?? applied.revision, at };
   return before.replaced ?? { revision: applied.revision, at };
 }
 
 /**
- * `status.knownSince` is the time since which today's defaults hold. A Release of an earlier Convoy gets it once all its waves are sent,
- * because the objects that had left its source are marked as waiting by then.
+ * `status.knownSince` is the time since which the Release prunes and waits for health by default. An earlier Convoy did neither, and its
+ * upgrade must delete nothing. So an old Release gets the time only once all its waves are sent: the objects that had left its source are
+ * marked as waiting for a user by then.
  */
 function knownSinceOf(before: ReleaseStatus, { applied }: Progress, now: string): string | undefined {
   const isNewRelease = wantedVersion(before)?.renderRef === undefined && !hasAppliedVersion(before);

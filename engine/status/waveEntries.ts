@@ -1,13 +1,13 @@
+// Records the progress of the waves during one reconcile, for `status.waves` and for the timeouts of gates.
+//
+// Example: wave 0 was first applied at 10:00. A reconcile at 10:03 goes through it again, and keeps that time, so that the timeout of the
+// next gate still counts from 10:00.
 import type { WaveProgress } from '../../api/release.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import { objectsOfWave, type Plan, type PlannedWave } from '../plan/plan.ts';
 import type { ObjectHealth } from '../waves/gate.ts';
 import { waveHealth } from '../waves/health.ts';
 
-/**
- * The waves that a reconcile applies, wholly or in part. Their times are those of the first apply of the wave for the render: later
- * reconciles keep them.
- */
 export class WaveEntries {
   readonly #before: ReadonlyMap<number, WaveProgress>;
   readonly #entries: WaveProgress[] = [];

@@ -138,8 +138,8 @@ export class Driver {
   }
 
   /**
-   * With `--local`, whether a dry run shows that a Release fits the schema of this version. That takes a tenth of the time to compile the
-   * schema. False proves nothing.
+   * With `--local`, whether a dry run shows that a Release fits the schema of this version. That is ten times as fast as compiling
+   * the schema here. After false, the caller has to check the schema itself.
    */
   async accepts({
     metadata: { name, namespace = '', labels = {}, annotations = {} },
@@ -148,8 +148,10 @@ export class Driver {
     if (this.#controller === undefined) return false;
     const sent = { ...release, metadata: { name, namespace, labels, annotations }, status: undefined };
     const created = this.session.client.create(RESOURCES.Release, sent, { dryRun: true });
+    // The API server checks the schema before the name, so AlreadyExists also means that the Release fits.
     const fits = created.then(() => true, isAlreadyExists);
-    return (await this.#readApiState().catch(() => undefined)) === 'current' && (await fits);
+    const hasCurrentCrds = (await this.#readApiState().catch(() => undefined)) === 'current';
+    return hasCurrentCrds && (await fits);
   }
 
   #readApiState(): Promise<ApiState> {
@@ -169,7 +171,7 @@ export class Driver {
   }
 
   /**
-   * Runs a change. With `--local` it first checks the rights of the user, waits for other commands, and installs the CRDs.
+   * Runs a change, after `requireController`. With `--local` it first checks the rights of the user, waits for other commands, and installs the CRDs.
    * @throws CliProblem with exit code 124 after the timeout
    */
   async run(job: Job, change: (run: Run) => Promise<number>): Promise<number> {
@@ -259,10 +261,11 @@ export class Driver {
   async #mustInstallCrds(): Promise<boolean> {
     const { client, namespace } = this.session;
     const state = await this.#readApiState();
-    if (state === 'current' || state === 'later') return false;
+    const hasCurrentOrNewerCrds = state === 'current' || state === 'later';
+    if (hasCurrentOrNewerCrds) return false;
     const lacking = await this.#rights.lacking(TO_INSTALL);
     if (lacking.length === 0) return true;
-    // Older CRDs may do, so only missing ones stop the command.
+    // Older CRDs may do, so only missing ones stop the command. Without CRDs, it is `impossible` that a controller runs.
     const hasNoCrds = this.#presences.some(({ is }) => is === 'impossible');
     if (!hasNoCrds) return false;
     throw lacksRights(

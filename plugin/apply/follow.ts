@@ -68,6 +68,7 @@ export async function followRollouts(
     namespace: sole(namespaces),
     namespaces,
     name: sole(written.map(({ release }) => release.metadata.name)),
+    // A command with its own controller need not check whether one runs, and takes each status as it is stored.
     isAsStored: run.controller !== undefined,
   };
   const since = io.now().getTime();
@@ -88,6 +89,7 @@ export async function followRollouts(
         frame: (views, page) => joinSections(views.map((view) => frameOf(view, page))),
         width: LOG_WIDTH,
         lines: linesOfAll,
+        // The waves of a new render are missing until they are listed, and must not be reported as gone.
         tellsGone: false,
         isOver: (views) => views.every(({ state }) => isOver(state)),
         isTimed: true,
@@ -120,8 +122,12 @@ async function untilDryRunsEnd(
 function hasDryRunEnded({ release, state }: RolloutView): boolean {
   if (state.phase !== 'running') return isOver(state);
   const { reason } = readinessOf(release);
+  // A version that waits for a hook or another Release is not tested any further for now.
   if (reason.startsWith('WaitingFor')) return true;
-  return !failsCommand(reason) && release.status?.attempt?.dryRunPassed !== false;
+  // A failure is about to end the rollout, and only that end says whether anything was changed.
+  if (failsCommand(reason)) return false;
+  const { attempt } = release.status ?? {};
+  return attempt === undefined || attempt.dryRunPassed;
 }
 
 /** Whether the version has failed before any of its objects was applied. */
@@ -166,9 +172,10 @@ class Rollout {
     if (this.#ended !== undefined) return this.#ended;
     const { uid } = this.#written.release.metadata;
     const stored = followed.releases().find(({ metadata }) => metadata.uid === uid);
-    const judged = stored && (await this.#toJudge(stored));
+    const judged = stored && (await this.#decidingStatus(stored));
     const state = this.#stateOf(stored, judged, now);
-    const release = (isOver(state) ? judged : undefined) ?? stored ?? this.#written.release;
+    // The report needs the status that has decided. Until then, the newest one is shown, or the written one if the Release is gone.
+    const release = isOver(state) && judged !== undefined ? judged : (stored ?? this.#written.release);
     const seen = { release, inventory: followed.inventoryOf(release), state, since: this.#since };
     const causes = state.phase === 'queued' ? [] : await this.causes.look(seen);
     const view = { ...seen, causes, advice: this.#written.advise?.(release) };
@@ -189,11 +196,13 @@ class Rollout {
   /**
    * The Release whose status decides. With `--local`, the stored status can be from an earlier command, so only one counts that the
    * controller of this command has written.
-   * @returns undefined if that controller has written none yet
+   * If an installed controller has taken the Release over meanwhile, this stops that of the command.
+   * @returns undefined if the controller of the command has written no status yet
    */
-  async #toJudge(stored: Release): Promise<Release | undefined> {
+  async #decidingStatus(stored: Release): Promise<Release | undefined> {
     if (this.#controller === undefined) return stored;
     const { namespace = '', name } = stored.metadata;
+    // A command signs the status with `local`, and an installed controller with `lease`.
     const { local, lease } = stored.status ?? {};
     const isTakenOver = this.#hasSeenOwnStatus && local === undefined && lease !== undefined;
     this.#hasSeenOwnStatus ||= local !== undefined;

@@ -1,4 +1,6 @@
-// The texts of `--values` and `--set`, which no crash log may show (docs/guides/apply.md, "If it fails").
+// Collects the values of `--values` and `--set`, which no crash log may show (docs/guides/apply.md, "If it fails").
+//
+// Example: a container prints the connection string that `prod.yaml` has given it, and crashes. The report shows its log without that string.
 import type { Release } from '../../api/release.ts';
 import { flagsOf, withAssignments } from '../../engine/chart/assignments.ts';
 import { leavesBelow } from '../../engine/chart/secretAssignments.ts';
@@ -9,12 +11,15 @@ import { FRAGMENT } from '../../engine/source/secretForms.ts';
 import { valuesOfVersion } from '../../engine/status/versionValues.ts';
 import { parseValues } from '../../engine/yaml/yaml.ts';
 import type { KubeClient } from '../../kube/client.ts';
+import type { Helm } from './input.ts';
 import { fetchSecrets } from '../../source/read/secrets.ts';
 import { filesOf } from '../../source/read/unpack.ts';
-import type { Helm } from './values.ts';
+
+/** Values up to this length are words such as `true` or `info`, and are not hidden. */
+const MAX_HARMLESS_LENGTH = FRAGMENT;
 
 /**
- * Those of more than eight characters, of the input and of the version that a pin names. Shorter ones are words such as `true` or `info`.
+ * Returns the values of the Release, and those of the version that it is pinned to.
  * @returns undefined if a file of values cannot be read
  */
 export async function givenTexts(
@@ -27,10 +32,12 @@ export async function givenTexts(
     flagsOf(helm).map((flag) => withAssignments({}, [flag])),
   );
   try {
-    for (const names of inputs.flatMap(({ valuesSource }) =>
-      valuesSource?.secret?.names ? [valuesSource.secret.names] : [],
-    )) {
-      const files = await filesOf(await fetchSecrets(names, { client, namespace: metadata.namespace ?? '' }));
+    for (const { valuesSource } of inputs) {
+      const uploads = valuesSource?.secret?.names;
+      if (uploads === undefined) continue;
+      const files = await filesOf(
+        await fetchSecrets(uploads, { client, namespace: metadata.namespace ?? '' }),
+      );
       documents.push(files.map((file) => unlessInvalid(() => parseValues(textOf(file)))));
     }
   } catch (error) {
@@ -39,5 +46,5 @@ export async function givenTexts(
   }
   return leavesBelow(documents)
     .map(([, value]) => String(value))
-    .filter((text) => text.length > FRAGMENT);
+    .filter((text) => text.length > MAX_HARMLESS_LENGTH);
 }

@@ -6,9 +6,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { omit } from '../../engine/objects/value.ts';
+import type { Wanted } from './input.ts';
 import { uploadNames, withoutPart } from './uploads.ts';
 import { pinnedNumber } from '../../engine/rollout/renders.ts';
-import type { Wanted } from './wanted.ts';
 
 /** Ends the annotation of a rollback that has replaced a pin of `release pin`, so that no `apply` ends that pin either. */
 export const HELD = ',held';

@@ -1,6 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { KubeClient } from '../../kube/client.ts';
+import type { Wanted } from './input.ts';
 import type { Invocation } from '../cli/command.ts';
 import { textOf } from '../../client/lines/text.ts';
 import { dataText } from '../../client/lines/data.ts';
@@ -15,7 +16,7 @@ import { review } from './check.ts';
 import { readNamed } from './files.ts';
 import { typeInGit } from './remote.ts';
 import { asIfUploaded } from './uploads.ts';
-import { type Wanted, wantedOf } from './wanted.ts';
+import { wantedOf } from './wanted.ts';
 import { keyString } from '../../api/object.ts';
 import { confirmLosses } from './consent.ts';
 import { lossesOf } from './losses.ts';

@@ -16,7 +16,7 @@ import { withVerify, verifyIn } from '../../engine/source/signed.ts';
 
 export function remoteSource(flags: Flags, before: Source): Source {
   const source = addressedSource(flags, before);
-  // If the new source cannot have verify, refuseChange asks for --force.
+  // The check of signatures stays. If the new kind of source cannot have one, manager.ts later refuses the change without --force.
   return withVerify(source, verifyIn(before)) ?? source;
 }
 
@@ -24,10 +24,11 @@ function addressedSource(flags: Flags, before: Source): Source {
   if (flags.chart !== undefined && isArchiveUrl(flags.chart))
     return archiveSource(flags.chart, flags, before);
   const address = withVersionSplit(flags);
-  if (address.manifest !== undefined && flags.branch === undefined)
-    return { oci: { ...address.manifest, ...accessTo(address.chart, before), ...loginOf(flags) } };
   const isChart = address.chart !== undefined || (flags.git === undefined && before.chart !== undefined);
-  return isChart ? chartSource(address, flags, before) : gitSource(address.version, flags, before);
+  if (!isChart) return gitSource(address.version, flags, before);
+  if (flags.branch !== undefined) throw usageProblem('a chart has no branch', 'use --version');
+  if (address.byDigest === undefined) return chartSource(address, flags, before);
+  return { oci: { ...address.byDigest, ...accessTo(address.chart, before), ...loginOf(flags) } };
 }
 
 function loginOf({ secretRef }: Flags): { secretRef?: { name: string } } {
@@ -43,11 +44,11 @@ function archiveSource(url: string, flags: Flags, { http: before }: Source): Sou
 }
 
 function chartSource({ chart, version }: ChartAddress, flags: Flags, before: Source): Source {
-  if (flags.branch !== undefined) throw usageProblem('a chart has no branch', 'use --version');
   const { version: oldVersion, semver: oldRange = '*', digest, ...place } = chartAt(chart, before.chart);
   const oldChoice = oldVersion === undefined ? { semver: oldRange } : { version: oldVersion };
   // A digest belongs to one version.
   const keepsDigest = version === undefined || version === oldVersion;
+  // `place` has the login of an earlier source `chart`. This adds that of an earlier source `oci`, which has named the chart by a digest.
   const { secretRef, identity } = accessTo(chart, before);
   return {
     chart: {
@@ -100,7 +101,7 @@ function isArchiveUrl(address: string): boolean {
 
 interface ChartAddress extends Pick<Flags, 'chart' | 'version'> {
   /** Given if the address ends with a digest. */
-  manifest?: { url: string; digest: string };
+  byDigest?: { url: string; digest: string };
 }
 
 /** As in helm, an address in a registry can end with `:VERSION`, `@DIGEST` or both. */
@@ -113,7 +114,7 @@ function withVersionSplit({ chart, version }: Flags): ChartAddress {
   const namesVersion = own !== undefined || digest !== undefined;
   if (namesVersion && version !== undefined && version !== own)
     throw usageProblem('--chart and --version name different versions', 'remove one of them');
-  return { chart: url, version: own ?? version, ...(digest !== undefined && { manifest: { url, digest } }) };
+  return { chart: url, version: own ?? version, ...(digest !== undefined && { byDigest: { url, digest } }) };
 }
 
 /** Which field of a Git source `--version` means. */

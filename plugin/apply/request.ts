@@ -17,7 +17,7 @@ import { sameJson } from '../../engine/objects/value.ts';
 import { hasAddress } from '../../engine/source/place.ts';
 import type { Inputs } from '../../engine/waves/inputs.ts';
 import { hasSameInput } from './holds.ts';
-import type { Wanted } from './wanted.ts';
+import type { Wanted } from './input.ts';
 import { isSameSpec, store } from './write.ts';
 import { parseDuration } from '../../api/duration.ts';
 import type { Flags } from '../cli/flags.ts';

@@ -9,7 +9,7 @@ import { readRecord } from '../../engine/chart/helmRecord.ts';
 import { jsonAsYaml } from '../../engine/objects/canonical.ts';
 import { isMap, omit } from '../../engine/objects/value.ts';
 import type { TextFile } from '../../engine/source/files.ts';
-import { namesValues, type ValuesInput } from './values.ts';
+import { namesValues, type ValuesInput } from './input.ts';
 import { helmRecordOf } from '../../source/chart/helmRecords.ts';
 import { BEFORE_TAKEOVER } from '../../engine/rollout/renders.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';

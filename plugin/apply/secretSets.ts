@@ -15,9 +15,10 @@ import {
 } from '../../engine/chart/assignments.ts';
 import { type Leaf, leavesBelow } from '../../engine/chart/secretAssignments.ts';
 import { secretsIn, withValuesAt } from '../../engine/import/secrets.ts';
+import type { Helm } from './input.ts';
 import { withLists } from './setFlags.ts';
 import { isUploadedValue, type Uploader } from './uploads.ts';
-import { type Helm, withValuesFrom } from './values.ts';
+import { withValuesFrom } from './values.ts';
 
 /** What tells a secret value from others, apart from the name of its key. */
 export interface Suspicion {
@@ -57,22 +58,32 @@ export function withoutSecretSets(
   suspicion: Suspicion,
 ): { helm: Helm; uploads: KubeObject[] } {
   const judge = judgeOf(helm, suspicion);
-  const movedByPath = new Map<string, Moved>();
-  const sets = SET_FIELDS.map((field) => {
-    const flag = SET_FLAGS[field];
-    const kept = helm[field]?.flatMap((argument) => {
-      if (suspicion.written?.[field]?.includes(argument) === true) return argument;
-      const assignments = assignmentsOf(flag + argument) ?? [];
-      const parts = assignments.map((one) => separate(flag, one, judge));
-      for (const moved of parts.flatMap((part) => part.moved)) movedByPath.set(moved.targetPath, moved);
-      const isUnchanged = parts.every((part, at) => part.kept === assignments[at]?.text);
-      return isUnchanged ? argument : parts.flatMap((part) => part.kept ?? []);
+  const sets: Partial<Record<keyof Helm, string[]>> = {};
+  const moved: Moved[] = [];
+  for (const field of SET_FIELDS) {
+    const parts = (helm[field] ?? []).map((argument) => {
+      const isFromFile = suspicion.written?.[field]?.includes(argument) === true;
+      return isFromFile
+        ? { kept: [argument], moved: [] }
+        : separateArgument(SET_FLAGS[field], argument, judge);
     });
-    return [field, kept];
-  });
-  return withValuesFrom(uploader, withLists(helm, Object.fromEntries(sets) as Helm), [
-    ...movedByPath.values(),
-  ]);
+    sets[field] = parts.flatMap((part) => part.kept);
+    moved.push(...parts.flatMap((part) => part.moved));
+  }
+  // If two flags give a path the same value, it moves once.
+  const byPath = new Map(moved.map((one) => [one.targetPath, one]));
+  return withValuesFrom(uploader, withLists(helm, sets), [...byPath.values()]);
+}
+
+/** The argument of one flag can have several assignments. If none has a secret, it stays as the user has written it. */
+function separateArgument(flag: string, argument: string, judge: Judge): { kept: string[]; moved: Moved[] } {
+  const assignments = assignmentsOf(flag + argument) ?? [];
+  const parts = assignments.map((one) => separate(flag, one, judge));
+  const isUnchanged = parts.every((part, at) => part.kept === assignments[at]?.text);
+  return {
+    kept: isUnchanged ? [argument] : parts.flatMap((part) => part.kept ?? []),
+    moved: parts.flatMap((part) => part.moved),
+  };
 }
 
 function judgeOf(helm: Helm, { before, reachesSecret }: Suspicion): Judge {
@@ -109,7 +120,8 @@ function separate(
   if (secrets.length === 0) return { kept: text, moved: [] };
   const needed = secrets.filter(judge.isInEffect);
 
-  // A number or a list of `--set` moves as a whole and as it was written, so that helm gives it the same type.
+  // A number or a list moves as a whole and as it was written, so that it keeps its type: `--set pin=1234` stores `1234`. The list of
+  // `--set-string pins={1,2}` is stored in quotes, which tell `valuesFrom` to keep its items as texts.
   if (flag !== SET_FLAGS.setJson && typeof value !== 'string') {
     const [, given] = partsOfFlag(flag + text);
     const whole = { targetPath: path, text: flag === SET_FLAGS.set ? given : `"${given}"`, literal: false };

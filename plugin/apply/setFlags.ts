@@ -12,8 +12,8 @@ import {
 } from '../../engine/chart/assignments.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { isReplaced } from '../../engine/render/chartValues.ts';
+import type { Helm, ValuesInput } from './input.ts';
 import { isUploadedValue } from './uploads.ts';
-import type { Helm, ValuesInput } from './values.ts';
 
 type SetField = (typeof SET_FIELDS)[number];
 

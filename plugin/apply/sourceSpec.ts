@@ -8,10 +8,10 @@ import { defined, omit } from '../../engine/objects/value.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { readContent } from './content.ts';
 import { missingIn, withRepositories } from './dependencies.ts';
+import type { ApplyInput } from './input.ts';
 import { remoteSource } from './remote.ts';
 import { withRemoteLogin } from './settings.ts';
 import { secretsOf, sourceOf, type Uploader } from './uploads.ts';
-import type { ApplyInput } from './wanted.ts';
 
 interface WithSource {
   spec: ReleaseSpec;

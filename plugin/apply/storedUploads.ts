@@ -8,7 +8,7 @@ import { KEY_OF_NAMES, SOURCE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelValue, ownedBy } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
-import { KubeClient } from '../../kube/client.ts';
+import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict, isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 import { valuesOfVersion } from '../../engine/status/versionValues.ts';

@@ -13,9 +13,9 @@ import { readRecord } from '../../engine/chart/helmRecord.ts';
 import { helmReleaseOf, holderOf, needsConsent } from '../../engine/plan/takeover.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
+import type { Wanted } from './input.ts';
 import { helmRecordOf } from '../../source/chart/helmRecords.ts';
 import type { Flags } from '../cli/flags.ts';
-import type { Wanted } from './wanted.ts';
 import { mayTake } from './manager.ts';
 
 const NAMED = 20;

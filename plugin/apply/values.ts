@@ -6,9 +6,9 @@
 import { basename } from 'node:path';
 import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
-import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
+import type { Release, ReleaseSpec } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { flagsOf, SET_FIELDS } from '../../engine/chart/assignments.ts';
+import { SET_FIELDS } from '../../engine/chart/assignments.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import { merge, merged } from '../../engine/chart/helmRecord.ts';
 import { omit, sameJson } from '../../engine/objects/value.ts';
@@ -16,12 +16,12 @@ import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import type { KubeClient } from '../../kube/client.ts';
+import { type Helm, namesValues, type ValuesInput } from './input.ts';
 import { OF_HELM } from './reusedValues.ts';
 import { mergingMaps, withLists, withoutReplaced, withSets } from './setFlags.ts';
 import { fetchSecrets } from '../../source/read/secrets.ts';
 import { filesOf } from '../../source/read/unpack.ts';
 import type { Flags } from '../cli/flags.ts';
-import type { Named } from './files.ts';
 import { isPipe } from './pipes.ts';
 import {
   isUploadedSource,
@@ -33,24 +33,9 @@ import {
 } from './uploads.ts';
 import { isRolledBack } from '../../engine/objects/verdicts.ts';
 
-export type Helm = NonNullable<Content['helm']>;
-
-export interface ValuesInput {
-  /** The Release in the files. */
-  written: Release | undefined;
-  named: Named;
-  flags: Flags;
-  /** Reads earlier values. Absent if the Release is only printed. */
-  client?: KubeClient;
-}
-
 interface Valued {
   helm: Helm;
   uploads: KubeObject[];
-}
-
-export function namesValues({ flags, named }: ValuesInput): boolean {
-  return [named.values, named.literals, flagsOf(flags)].flat().length > 0;
 }
 
 export async function withValues(

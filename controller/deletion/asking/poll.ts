@@ -9,7 +9,7 @@ import { type KubeObject, storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { ReleaseSet } from '../../../api/set.ts';
 import { isAppliedVersion, wantedVersion } from '../../../api/version.ts';
-import { AT_ONCE, comingIn, NOT_APPLIED, NOT_RENDERED, type Reply } from './reply.ts';
+import { AT_ONCE, comingIn, NOT_APPLIED, NOT_RENDERED, type PollOptions, type Reply } from './reply.ts';
 import { SetPoll, storedMembers } from './setPoll.ts';
 import { takenBackBy } from '../../../engine/plan/deletion.ts';
 import {
@@ -27,14 +27,6 @@ import { inputNameOf, type Inputs } from '../../../engine/waves/inputs.ts';
 import { HOME } from '../../run/services.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import type { Reader } from './reader.ts';
-
-export interface PollOptions {
-  /** The render of the Release that asks. `inputs` is absent if it is not what its source has, as under a pin. */
-  own: (WantedObjects & { revision: string; inputs: Inputs | undefined }) | undefined;
-  /** UIDs of the Releases to which objects are being handed over. They are rendered even if they have applied their source. */
-  nextOwners: ReadonlySet<string | undefined>;
-  isAboutData: boolean;
-}
 
 /** What the poll has found out about one Release. */
 type Reading =

@@ -10,13 +10,13 @@ import { labelValue } from '../../../api/ownership.ts';
 import { isAppliedVersion } from '../../../api/version.ts';
 import { CONCURRENCY, partition } from '../../../apply/cluster/cluster.ts';
 import { inventoriesOf } from '../../../apply/live/lineage.ts';
-import { AT_ONCE, type Reply } from './reply.ts';
+import { AT_ONCE, type PollOptions, type Reply } from './reply.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { asNeighbor, isSettled, type ReleaseOrSet, silentSince } from '../../../engine/prune/neighbors.ts';
 import type { Relative } from '../../../engine/prune/snapshot.ts';
 import type { QueryResult } from '../../observer/ownershipQueries.ts';
 import type { ReleaseRun } from '../../run/run.ts';
-import { Poll, type PollOptions } from './poll.ts';
+import { Poll } from './poll.ts';
 import { Reader } from './reader.ts';
 import { Rights } from './rights.ts';
 

@@ -1,11 +1,21 @@
-// What another Release or a set says when it is asked which objects it wants.
+// The question of a poll (poll.ts), and what another Release or a set replies when it is asked which objects it wants.
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { changesSpec } from '../../../engine/drift/comparable.ts';
-import { Families, type ReleaseOrSet } from '../../../engine/prune/neighbors.ts';
+import type { Families } from '../../../engine/prune/neighbors.ts';
+import { type ReleaseOrSet } from '../../../engine/prune/neighbors.ts';
 import type { WantedObjects } from '../../../engine/prune/wantedObjects.ts';
 import { HOME } from '../../run/services.ts';
 import type { ReleaseRun } from '../../run/run.ts';
+import type { Inputs } from '../../../engine/waves/inputs.ts';
+
+export interface PollOptions {
+  /** The render of the Release that asks. `inputs` is absent if it is not what its source has, as under a pin. */
+  own: (WantedObjects & { revision: string; inputs: Inputs | undefined }) | undefined;
+  /** UIDs of the Releases to which objects are being handed over. They are rendered even if they have applied their source. */
+  nextOwners: ReadonlySet<string | undefined>;
+  isAboutData: boolean;
+}
 
 /** The Release or set may want any object. */
 export interface NoAnswer {

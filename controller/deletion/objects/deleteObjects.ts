@@ -105,7 +105,7 @@ async function deleteInOrder(
   const rights = await ownRights(deleter.scope(), going);
   const due = new Set(going.filter((entry) => !rights.includes(entry)));
   const all = [...due, ...barriers];
-  const waves = planDeletion(all, deleter.kept, await ordersOfMounted(deleter.scope().cluster, all));
+  const waves = planDeletion(all, deleter.staying, await ordersOfMounted(deleter.scope().cluster, all));
   const stages = waves.flatMap((wave) => wave.stages);
   const planned = stages.flatMap(({ entries }) => entries.filter((entry) => due.has(entry)));
   // A Namespace would take along instances that others have made in it. They go before this stage, while their operator still runs.

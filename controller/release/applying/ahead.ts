@@ -5,7 +5,7 @@
 import type { Hook } from '../../../engine/hooks/hook.ts';
 import { neededByHooks } from '../../../engine/hooks/needs.ts';
 import { planFor } from '../../../engine/plan/chartPlan.ts';
-import { objectsOfPlan, planOf } from '../../../engine/plan/plan.ts';
+import { objectsOfPlan, type PlannedObject, planOf } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { applyWaves } from '../../waves/applyWaves.ts';
 import { writeInventory } from './apply.ts';
@@ -18,9 +18,12 @@ export async function applyAhead(
   current: CurrentRender,
   hooks: readonly Hook[],
 ): Promise<void> {
-  const missing = neededByHooks(hooks, objectsOfPlan(current.plan)).filter(
-    ({ key }) => current.inventory.get(key)?.uid === undefined || current.inventory.get(key)?.ahead === true,
-  );
+  const isDue = ({ key }: PlannedObject): boolean => {
+    const entry = current.inventory.get(key);
+    // An object that only exists for an earlier hook is updated too, since no running version uses it.
+    return entry?.uid === undefined || entry.ahead === true;
+  };
+  const missing = neededByHooks(hooks, objectsOfPlan(current.plan)).filter(isDue);
   if (missing.length === 0) return;
   const part = { ...current, plan: planFor(planOf(missing.map(({ object }) => object)), run.release) };
   await listObjects(run, part, { isAhead: true });

@@ -1,3 +1,6 @@
+// Finds the Releases that apply this one, directly or through a set. They are only healthy when it is, so it must never wait for them.
+//
+// Example: the parent `apps` applies the set `shops`, which makes `shop-eu`. If `shop-eu` depends on `apps`, that dependency is ignored.
 import { SET_LABEL } from '../../../api/annotations.ts';
 import { RESOURCES } from '../../../api/group.ts';
 import { type KubeObject, storeKey } from '../../../api/object.ts';
@@ -5,24 +8,31 @@ import { labelledOwner, labelsOf } from '../../../api/ownership.ts';
 import { findLive } from '../../../kube/find.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 
-/** The keys of the Releases that apply this one, also through sets. They are only healthy when it is, so it must not wait for that. */
-export async function ancestorsOf({ services, release, signal }: ReleaseRun): Promise<Set<string>> {
-  const creatorOf = async ({ metadata }: KubeObject): Promise<KubeObject | undefined> => {
-    const name = metadata.labels?.[SET_LABEL];
-    const { namespace = '' } = metadata;
-    const made =
-      name === undefined
-        ? { metadata }
-        : await findLive(services.home.client, RESOURCES.ReleaseSet, { namespace, name }, { signal });
-    const owner = made === undefined ? '' : labelledOwner(made);
-    if (owner === '') return undefined;
-    // A label has a long name in a shortened form.
-    const { releases } = services.nextOwners;
-    return releases.get(owner) ?? releases.list().find((one) => labelsOf(storeKey(one)) === owner);
-  };
+/** @returns their keys */
+export async function ancestorsOf(run: ReleaseRun): Promise<Set<string>> {
   const keys = new Set<string>();
-  let parent = await creatorOf(release);
-  for (; parent !== undefined && !keys.has(storeKey(parent)); parent = await creatorOf(parent))
+  let parent = await parentOf(run, run.release);
+  while (parent !== undefined && !keys.has(storeKey(parent))) {
     keys.add(storeKey(parent));
+    parent = await parentOf(run, parent);
+  }
   return keys;
+}
+
+/** The Release that applies a Release, or else the set of that Release. */
+async function parentOf(
+  { services, signal }: ReleaseRun,
+  child: KubeObject,
+): Promise<KubeObject | undefined> {
+  const { namespace = '', labels } = child.metadata;
+  const set = labels?.[SET_LABEL];
+  const applied =
+    set === undefined
+      ? child
+      : await findLive(services.home.client, RESOURCES.ReleaseSet, { namespace, name: set }, { signal });
+  const owner = applied === undefined ? '' : labelledOwner(applied);
+  if (owner === '') return undefined;
+  // A label has a long name only in a shortened form, which the lookup by key misses.
+  const { releases } = services.nextOwners;
+  return releases.get(owner) ?? releases.list().find((one) => labelsOf(storeKey(one)) === owner);
 }

@@ -85,7 +85,7 @@ export async function withoutForeign(
   earlier: CurrentRender,
 ): Promise<{ own: CurrentRender; blockers: string[] }> {
   try {
-    await testRender(run, earlier, { isForced: true, isSkipped: true });
+    await testRender(run, earlier, { mode: 'OwnersOnly' });
     return { own: earlier, blockers: [] };
   } catch (error) {
     if (!(error instanceof OwnershipConflict)) throw error;

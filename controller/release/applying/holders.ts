@@ -31,11 +31,11 @@ export async function clearHolders(
   const search = searchOf(run, current);
   const rejections = await rejectionsOf(stop, search);
   const holders = rejections.flatMap((rejection) => rejection.holders);
-  const prunable = entriesOf(holders.filter(({ isPruned }) => isPruned));
+  const prunable = entriesOf(holders.filter(({ goesFirst }) => goesFirst));
 
   // Nothing is given up for a new version that fails anyway.
   const isSolvable = ({ holders, error }: Rejection): boolean =>
-    holders.some(({ isPruned }) => isPruned) || isRetryable(error);
+    holders.some(({ goesFirst }) => goesFirst) || isRetryable(error);
   if (prunable.length > 0 && (isWayBack(search) || rejections.every(isSolvable))) {
     const blocker = await pruneEntries(run, current, prunable, { isUrgent: true });
     const message =
@@ -43,7 +43,7 @@ export async function clearHolders(
       `${firstLines(prunable, 10, describe).join(', ')} has left the source and is in the way, so it is pruned first`;
     return new ReconcileError(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
   }
-  return withStayingHolders(run, current, stop, entriesOf(holders.filter(({ isPruned }) => !isPruned)));
+  return withStayingHolders(run, current, stop, entriesOf(holders.filter(({ goesFirst }) => !goesFirst)));
 }
 
 interface Rejection {
@@ -135,7 +135,9 @@ export async function clearForInventory(
   const holders = await holderFinder(search)(error.serverMessage, {
     namespace: release.metadata.namespace ?? '',
   });
-  await pruneEntries(run, current, entriesOf(holders.filter(({ isPruned }) => isPruned)), { isUrgent: true });
+  await pruneEntries(run, current, entriesOf(holders.filter(({ goesFirst }) => goesFirst)), {
+    isUrgent: true,
+  });
   throw error;
 }
 

@@ -28,6 +28,8 @@ export function uncheckedBefore({ services, release }: ReleaseRun): Unchecked | 
   if (!stale.hasStaleStatuses) return undefined;
   const ifStale = (key: string, strategy: SyncStrategy, reason: Unchecked['reason']): Unchecked[] => {
     const staleReason = stale.staleReasonOf(key);
+    // `inherited`: the status is from before the controller started. `contradicted`: a watch has seen an unhealthy object since it was
+    // written, which does not matter to a Release that only waits for the other one to be applied.
     const counts =
       staleReason === 'inherited' || (staleReason !== undefined && strategy !== 'waitForApplied');
     return counts ? [{ key, staleReason, reason }] : [];
@@ -39,11 +41,13 @@ export function uncheckedBefore({ services, release }: ReleaseRun): Unchecked | 
   ].at(-1);
 }
 
+/** The stop that lasts until the other Release is reconciled. */
 export function untilChecked(
   { services, release }: ReleaseRun,
   { key, staleReason, reason }: Unchecked,
 ): ReconcileError {
   services.dependents.add(storeKey(release), key);
+  // It may have been reconciled since it was looked at, and no event would then follow.
   const dueAt = services.stale.staleReasonOf(key) === undefined ? services.now().getTime() : undefined;
   const message = `the Release ${key} has not been checked since ${SINCE[staleReason]}`;
   return new ReconcileError(message, { reason, resume: 'event', dueAt });

@@ -12,7 +12,7 @@ import { appliedVersion, isAppliedVersion } from '../../../api/version.ts';
 import { CONCURRENCY, type TargetCluster } from '../../../apply/cluster/cluster.ts';
 import { readLive } from '../../../apply/live/ownership.ts';
 import type { RolloutContext } from './context.ts';
-import type { CurrentRender } from '../../run/run.ts';
+import { type CurrentRender, isStranded } from '../../run/run.ts';
 import {
   isUnfilled,
   isWebhookConfiguration,
@@ -30,7 +30,13 @@ import { NOTHING_LACKS_YET } from '../../../engine/status/arrival.ts';
 /** The controller does not watch the objects of hooks, so it polls to notice that a user or an operator has brought one back (ms). */
 const POLL_MS = 10_000;
 
-type Missing = NonNullable<ReleaseStatus['afterRestore']>;
+/**
+ * What the hooks had made, and the restore has not brought back:
+ * - `missing`: objects of hooks that a sync creates again
+ * - `unfilled`: webhook configurations without their CA bundle
+ * - `ofInstall`: objects that only the hooks of the first install create
+ */
+type Lacks = NonNullable<ReleaseStatus['afterRestore']>;
 
 export async function checkRestoredHooks(
   { run, current, attempt, hooks }: RolloutContext,
@@ -38,32 +44,34 @@ export async function checkRestoredHooks(
 ): Promise<Required<Pick<StatusPatch, 'afterRestore'>> & Ending> {
   const { services, release } = run;
   const before = release.status?.afterRestore;
-  const isStrandedVersion = current.next !== undefined;
-  if (before === undefined || isStrandedVersion) return { afterRestore: KEEP };
+  // The field is about the wanted version, so the steps of a stranded one leave it alone.
+  if (before === undefined || isStranded(current)) return { afterRestore: KEEP };
 
   // No sync brings back what only the first install creates. If nothing else is missing, a request means "go on without them".
   const hasAppliedRequest = done.requestResult === APPLIED && attempt?.request !== undefined;
-  if (hasAppliedRequest && Object.keys(before).join() === 'ofInstall') return { afterRestore: CLEAR };
+  const lacksOnlyOfInstall =
+    before.ofInstall !== undefined && before.missing === undefined && before.unfilled === undefined;
+  if (hasAppliedRequest && lacksOnlyOfInstall) return { afterRestore: CLEAR };
 
   // Running hooks may be creating what is missing. Until they end, a sync request that replaces them needs the lists.
   const chartHooks = hooks.record.hooks.filter(({ object }) => object !== undefined);
   if (chartHooks.some(({ state }) => state === 'Pending' || state === 'Running'))
     return { afterRestore: KEEP };
 
-  const missing = await findMissing(services.target, release, current, chartHooks);
+  const lacks = await findLacks(services.target, release, current, chartHooks);
   const isApplied = done.applied !== undefined && done.stop === undefined;
-  if (missing === undefined && isApplied) return { afterRestore: CLEAR };
+  if (lacks === undefined && isApplied) return { afterRestore: CLEAR };
   // The rest of the apply may still create a webhook configuration without its CA bundle.
-  return { afterRestore: missing ?? NOTHING_LACKS_YET, requeueAt: services.now().getTime() + POLL_MS };
+  return { afterRestore: lacks ?? NOTHING_LACKS_YET, requeueAt: services.now().getTime() + POLL_MS };
 }
 
 /** @returns undefined if nothing is missing */
-async function findMissing(
+async function findLacks(
   target: TargetCluster,
   release: Release,
   { plan, rendered }: CurrentRender,
   chartHooks: readonly HookStatus[],
-): Promise<Missing | undefined> {
+): Promise<Lacks | undefined> {
   // A new version runs its hooks anyway. Only the version from the backup skips them, because they have passed before.
   const skipsHooks = isAppliedVersion(release.status, rendered.renderRef);
   const [missing, unfilled, ofInstall] = await Promise.all([

@@ -1,6 +1,6 @@
 import type { Attempt, JobRecord } from '../../../api/release.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
-import { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
+import type { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
 import type { StatusPatch } from '../outcome/statusPatch.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 /** What the steps of a rollout start from. None of them changes it. */

@@ -1,3 +1,7 @@
+// Says when the next reconcile of a Release is due, if no watch wakes it earlier.
+//
+// Example: a reconcile waits at a gate, and its rollout has 4 minutes left. It is requeued at that deadline. One that has failed is retried
+// with back-off instead.
 import { parseDuration } from '../../../api/duration.ts';
 import { DEFAULTS } from '../../../api/limits.ts';
 import type { Release } from '../../../api/release.ts';
@@ -31,6 +35,7 @@ export function resultOf(
     writeAt,
     stop?.isUnanswered === true ? now + UNANSWERED_MS : undefined,
     retry && stop.reason === 'AccessDenied' ? now + DENIED_MS : undefined,
+    // A retry comes after its back-off, so it needs neither the time of its stop nor the interval.
     ...(retry ? [] : [stop?.dueAt, now + intervalMs(release)]),
   );
   const requeueAfterMs = at === undefined ? undefined : Math.max(0, at - now);

@@ -1,3 +1,6 @@
+// Logs and counts what has happened to the waves since the last status. Kubernetes events for them would be too many.
+//
+// Example: the gate after wave 0 opens after 40 seconds. The metric of holds gets those 40 seconds, and the log says that wave 1 is applied.
 import { storeKey } from '../../../api/object.ts';
 import type { Release, ReleaseStatus, WaveProgress } from '../../../api/release.ts';
 import { count } from '../../../api/text.ts';
@@ -6,7 +9,6 @@ import { waveProgress } from '../../../engine/waves/health.ts';
 import type { Services } from '../../run/services.ts';
 import type { StoppedAt } from '../../waves/applyWaves.ts';
 
-/** Logs and counts what has happened to waves since the last status. Events for them would be too many. */
 export function announceWaves(
   { log, metrics }: Services,
   release: Release,

@@ -80,6 +80,7 @@ export function listBeforeApply(
     if (deleteOrder !== DEFAULT_DELETE_ORDER) entry.deleteOrder = deleteOrder;
     // The live object may not get the annotation, as behind a gate or with update-policy Once.
     if (keptBy(planned.object) !== undefined) entry.kept = true;
+    // What was learned about the live object stays.
     if (known?.uid !== undefined) entry.uid = known.uid;
     if (known?.health !== undefined) entry.health = known.health;
     if (known?.existedBefore !== undefined) entry.existedBefore = known.existedBefore;

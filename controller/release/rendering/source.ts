@@ -21,7 +21,7 @@ export interface ReadSource {
   /** Why a newer revision cannot be fetched. */
   problem: SourceError | undefined;
   /** `verify` has refused a newer revision. */
-  isSuperseded: boolean;
+  isNewestRefused: boolean;
 }
 
 /**
@@ -62,7 +62,7 @@ export async function readSource(
   const recorded = request?.rerender === true ? [] : (release.status?.chart?.dependencies ?? []);
   const content = await fetchWhole(release, fetcher, { recorded, onOwn });
   remoteSources.forget(key, parts);
-  return { content, problem: refusal ?? problem, isSuperseded: refusal !== undefined };
+  return { content, problem: refusal ?? problem, isNewestRefused: refusal !== undefined };
 }
 
 export function stepsFor({ services, signal }: ReleaseRun, release: Release): Omit<Fetcher, 'download'> {

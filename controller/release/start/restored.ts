@@ -122,6 +122,7 @@ async function moveRecords(
 function lateShard({ inventories }: Services, release: Release): string | undefined {
   const { metadata, status } = release;
   const shards = inventories.labelled(labelsOf(storeKey(release)));
+  // A Release without shards of its own, or one in the middle of its restore, can still use them.
   const isTakingOver =
     status?.arrival?.state === 'Checkpoint' || !shards.some(({ uid }) => uid === metadata.uid);
   if (isTakingOver || !hasBegun(status)) return undefined;
@@ -162,8 +163,12 @@ function asArrived(release: Release, checkpoint: Checkpoint): ReleaseStatus {
   };
 }
 
-/** Notes a restore that has brought the status itself, or no checkpoint. A Release without the finalizer had never been installed. */
+/**
+ * Notes a restore without a usable checkpoint in `status.arrival`, so that the next sync looks at what the target has.
+ * @param hasRecords the restore has brought an inventory
+ */
 async function withArrival(services: Services, release: Release, hasRecords: boolean): Promise<Release> {
+  // Only the Release itself was restored. If it lacks the finalizer, it had never been installed, and is simply new.
   const isBare = release.status === undefined && isRestoredByVelero(release) && isCopy(release);
   if (!hasRecords && !isBare) return release;
   const stored = new StoredRelease(services, release);
@@ -177,19 +182,19 @@ async function withArrival(services: Services, release: Release, hasRecords: boo
 /** The shards of the Release, and those that it takes over. A Release that has lost nothing costs no request. */
 async function shardsFor({ home, inventories }: Services, release: Release): Promise<ReleaseInventory[]> {
   const { namespace = '', name, uid: own } = release.metadata;
-  const isLost = knowsNoVersion(release.status);
+  const hasLostStatus = knowsNoVersion(release.status);
   const isSeen = inventories
     .labelled(labelsOf(storeKey(release)))
-    .some((shard) => isLost || (shard.isRestored && shard.uid !== own));
+    .some((shard) => hasLostStatus || (shard.isRestored && shard.uid !== own));
   // The watch may not have seen an inventory that was created a moment before the copy.
   if (!isSeen && !(mayInherit(release) && isCopy(release))) return [];
   const scope = { namespace, labelSelector: `${RELEASE_LABEL}=${labelValue(name)}` };
   const { items } = await home.client.listAll<ReleaseInventory>(RESOURCES.ReleaseInventory, scope);
-  return items.filter(({ metadata: { ownerReferences = [], deletionTimestamp } }) =>
-    ownerReferences.length === 0
-      ? deletionTimestamp === undefined
-      : ownerReferences.some((owner) => owner.uid === own || (owner.name === name && mayInherit(release))),
-  );
+  return items.filter(({ metadata: { ownerReferences = [], deletionTimestamp } }) => {
+    // A restore removes the owners of a shard.
+    if (ownerReferences.length === 0) return deletionTimestamp === undefined;
+    return ownerReferences.some((owner) => owner.uid === own || (owner.name === name && mayInherit(release)));
+  });
 }
 
 function isOwnerless({ metadata }: ReleaseInventory): boolean {
@@ -222,6 +227,7 @@ async function withHolds(
   return await home.client.patch<Release>(RESOURCES.Release, metadata, { type: 'merge', patch }, options);
 }
 
+/** Writes the status of a checkpoint. What a render that still waits has recorded is dropped, and is found again. */
 async function withStatus(services: Services, release: Release, status: ReleaseStatus): Promise<Release> {
   const outputs = outputsToKeep(status).size === 0 ? [] : await services.outputs.held(release);
   const stored = new StoredRelease(services, release);

@@ -1,7 +1,7 @@
 // Gives a restored Release the outputs of helm and the renders that are stored under its earlier UID.
 //
-// Secrets move one by one, so that a quota needs room for only one more. Renders in a registry are copied, since the old cluster may still
-// use them.
+// Example: a restored Release finds five renders under its old UID, and its namespace has a quota of six Secrets. The Secrets move one by
+// one, so that the quota needs room for only one more. Renders in a registry are copied, since the old cluster may still use them.
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { OUTPUT_SECRET_TYPE, type PackedRender, RenderUnreadable } from '../../../api/storedRender.ts';
@@ -40,7 +40,9 @@ export async function moveRenders(services: Services, release: Release, uid: str
   };
   for (const ref of await heldIn(ofOutputs))
     await move(ofOutputs, ref, (packed) => outputs.put(release, packed));
-  for (let ref; (ref = needed.pop() ?? spare.pop()) !== undefined;)
+  // The most needed render moves first. `dropOldest` takes from the other end of `spare` meanwhile.
+  const takeNext = (): string | undefined => needed.pop() ?? spare.pop();
+  for (let ref = takeNext(); ref !== undefined; ref = takeNext())
     await move(ofRenders, ref, (packed) => renders.keep(release, packed));
   await clearRenders(home.client, old);
   const { registry } = renders;

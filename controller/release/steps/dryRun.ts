@@ -10,7 +10,7 @@ import { orClear, valueIn } from '../../../engine/status/update.ts';
 import { within } from '../../../runtime/time/clock.ts';
 import type { ReconcileError } from '../../base/reconcileError.ts';
 import { toReconcileError } from '../../base/toReconcileError.ts';
-import { testBeforeHooks, testRender } from '../applying/dryRun.ts';
+import { type DryRunOptions, testBeforeHooks, testRender } from '../applying/dryRun.ts';
 import { createNamespace, wantedNamespace } from '../../../apply/object/targetNamespace.ts';
 import { recordTakeover } from '../applying/versionZero.ts';
 import { storeWithWayBack } from '../rendering/wayBack.ts';
@@ -48,9 +48,16 @@ async function testAndStore(
 ): Promise<{ isTested: boolean; jobs: JobRecord[] }> {
   const isForced =
     attempt !== undefined && (attempt.request?.force === true || skipsChecks(run.release.spec.pin));
-  const isSkipped = attempt === undefined || attempt.dryRunPassed;
+  // Without an attempt, the render is applied already, and the sync only corrects drift.
+  const hasPassedBefore = attempt === undefined || attempt.dryRunPassed;
+  const unforced = hasPassedBefore ? 'PassedBefore' : 'Full';
   let takenOver: KubeObject[] | undefined;
-  const options = { isForced, isSkipped, onForeign: (tested: KubeObject[]) => void (takenOver = tested) };
+  const options: DryRunOptions = {
+    mode: isForced ? 'OwnersOnly' : unforced,
+    onForeign: (tested) => {
+      takenOver = tested;
+    },
+  };
 
   const testing = hooks.mayPrepare
     ? testBeforeHooks(run, current, options)
@@ -62,7 +69,7 @@ async function testAndStore(
     for (const end of ends) if (end.status === 'rejected') throw end.reason;
   }
   const isTested = await testing;
-  if (isSkipped) return { isTested, jobs: [] };
+  if (hasPassedBefore) return { isTested, jobs: [] };
 
   const needsWayBack = current.purpose === 'Sync' && !isForced;
   const jobs = await recordTakeover(run, current, { tested: takenOver, needsWayBack });

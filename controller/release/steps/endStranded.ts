@@ -12,7 +12,7 @@ import { isFrozenByUpgrade, hasRollbackBegun } from '../../../engine/status/stra
 import { unless } from '../../../kube/transport/errors.ts';
 import { RegistryError } from '../../../source/registry/errors.ts';
 import { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
-import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { type CurrentRender, isStranded, type ReleaseRun } from '../../run/run.ts';
 import { strandedRun } from '../../run/strandedRun.ts';
 import { assess } from '../applying/apply.ts';
 import { compareRender } from '../drift.ts';
@@ -26,7 +26,7 @@ export async function endStrandedVersion(context: RolloutContext): Promise<void>
   const { current: wanted, attempt, jobs } = context;
   const stranded = strandedVersion(context.run.stored.release.status);
   // The sync of the stranded version itself comes here too.
-  const isOwnSync = wanted.next !== undefined;
+  const isOwnSync = isStranded(wanted);
   if (stranded === undefined || isFrozenByUpgrade(stranded) || isOwnSync) return;
 
   const run = strandedRun(context.run, stranded);

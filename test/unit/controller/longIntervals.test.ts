@@ -33,7 +33,7 @@ test('pods with a report interval of a year are not asked without a pause', asyn
     release: {},
     wanted: { interval: '8760h' },
     watches: { follow: (_: unknown, { onSynced }: { onSynced: () => void }) => onSynced() },
-    turns: { leave: () => undefined },
+    rateLimiter: { leave: () => undefined },
   } as unknown as ReleaseReportOptions);
   const half = vi.spyOn(Math, 'random').mockReturnValue(0.5);
   onTestFinished(() => half.mockRestore());

@@ -4,7 +4,7 @@ import type { Leaving } from '../../../../api/inventory.ts';
 import { keyString } from '../../../../api/object.ts';
 import { confirmationOf, type Consent } from '../../../../engine/prune/confirmation.ts';
 import { isWorthAsking } from '../../../../engine/prune/relatives.ts';
-import { EMPTY_CLUSTER_SNAPSHOT, type Relative, type User } from '../../../../engine/prune/snapshot.ts';
+import { type Consumer, EMPTY_CLUSTER_SNAPSHOT, type Relative } from '../../../../engine/prune/snapshot.ts';
 import type { Data } from '../../../../engine/prune/data.ts';
 import type { PruneVerdict } from '../../../../engine/prune/hold.ts';
 import { NEVER } from '../../../../api/limits.ts';
@@ -56,7 +56,7 @@ const USERS = {
   'of a deleted Release': { ...FOREIGN, goesWith: ['1'] },
   'of the resource': { ...FOREIGN, uids: ['pod', 'resource'] },
   own: { ...FOREIGN, uids: ['pod', 'workload'] },
-} satisfies Record<string, User>;
+} satisfies Record<string, Consumer>;
 
 const WAITED = { wait: { for: 'Answer', why: '', until: timeOf(LIMIT) } } as const;
 const volumes = [{ secret: { secretName: 'x' } }, { persistentVolumeClaim: { claimName: 'x' } }];
