@@ -54,6 +54,7 @@ export class LiveObjects {
     const found = findLive(this.#cluster.client, resource, { namespace, name }, { signal: this.#signal });
     // The type had another scope when it was rendered, or a user has edited the entry. Then only the UID shows that the object is meant.
     const isMisplaced = !resource.namespaced && namespace !== '';
+    // No object can have a name that is invalid, or lie in a Namespace that is gone.
     const live = await found
       .catch(unless((error) => error instanceof NameError || (isMisplaced && isForbidden(error))))
       .catch(unlessNamespaceGone(this.#cluster, namespace));
@@ -70,7 +71,7 @@ export class LiveObjects {
   }
 }
 
-/** The rights of a RoleBinding go with its Namespace, so the answer for what went too is 403, not 404. */
+/** Deleting a Namespace deletes its RoleBindings, so reading an object that was in it gives 403, not 404. */
 export async function isOfGoneNamespace(
   error: unknown,
   { watcher }: TargetCluster,

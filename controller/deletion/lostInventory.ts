@@ -37,7 +37,7 @@ export async function restoreInventory(
       unreadable.push(error);
     }
   }
-  // A render that was rejected before it was applied is in no store.
+  // A render that was rejected before it was applied is in no store. So an unreadable one is only a problem if nothing else is known.
   const [error] = unreadable;
   if (error !== undefined && inventory.size === 0) warnOfLostInventory(services, release, error);
 }
@@ -47,6 +47,7 @@ export async function restoreInventory(
  * left on purpose, since the parent no longer says that it has pruned the Release.
  */
 async function hasEnded({ home, command }: Services, { metadata }: Release): Promise<boolean> {
+  // `delete --local` reads the Release itself, and needs no watch.
   if (command !== undefined) return false;
   const live = await home.client.get<Release>(RESOURCES.Release, metadata).catch(unless(isNotFound));
   return (

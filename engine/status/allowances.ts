@@ -13,6 +13,7 @@ const WARN_BEFORE_MS = 15 * 60_000;
 /** The longest edit must also be allowed if the clock of its writer is a little ahead. */
 const SKEW_MS = 60_000;
 
+/** A short edit warns in its last quarter. */
 function warnsAt({ since, until }: Allowance): number {
   const end = Date.parse(until);
   return end - Math.min(WARN_BEFORE_MS, (end - Date.parse(since)) / 4);
@@ -57,6 +58,7 @@ export function excuseText({ reason, by }: Allowance): string {
  */
 export function wasHealthyByEdits({ status = {} }: Release, renderRef: string): boolean {
   const { allowedDrift, lastHealthy, lastSuccessful, rollout, conditions } = status;
+  // No version becomes the fallback while an edit is allowed. So one that was healthy, and is not the fallback, was healthy only then.
   if (allowedDrift !== undefined || lastHealthy?.renderRef === renderRef) return false;
   if (rollout?.renderRef === renderRef) return rollout.state === 'Succeeded';
   // Without a failure policy, there is no rollout.

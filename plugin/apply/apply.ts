@@ -35,6 +35,7 @@ export const apply: Command = async (given) => {
     flags,
     replaced: [],
     commit: commitOf(flags.filenames[0]),
+    // `asInHelm` derives a deadline from `--timeout` if none is given.
     isDeadlineOfTimeout: flags.deadlineMs !== given.flags.deadlineMs,
   };
   const [end] = await Promise.allSettled([applyWithSecondTry(call)]);
@@ -106,7 +107,7 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
   // 3. Write them, and wait until each is ready or has failed.
   const notes = beginNotes(prepared);
   let ended: RolloutView[] = [];
-  const interrupted = await driver.run(
+  const codeOfSignal = await driver.run(
     {
       ...workOf(prepared),
       before: () => createNamespaces(driver, missing),
@@ -118,7 +119,7 @@ async function applyWith(call: Applying, driver: Driver, readFiles: () => Promis
       return 0;
     },
   );
-  if (interrupted !== 0) return interrupted;
+  if (codeOfSignal !== 0) return codeOfSignal;
   // `--atomic` has nothing to take back then.
   if (ended.every(hasPassed)) call.replaced.length = 0;
 

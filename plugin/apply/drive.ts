@@ -44,7 +44,7 @@ export interface Run {
   /** Lets the local controller begin, after the command has written the Releases. */
   start: (releases: readonly Release[]) => void;
   /** Nothing has shown yet that a controller runs. */
-  isUnseen: boolean;
+  hasFoundNoController: boolean;
 }
 
 /** What a command is going to change, and how it explains an early end. */
@@ -184,8 +184,14 @@ export class Driver {
       try {
         if (controller !== undefined) return await this.#locally(controller, { ...job, signal }, change);
         await job.before?.();
-        const isUnseen = this.#presences.some(({ is }) => is === 'unseen');
-        return await change({ bell: new WakeSignal(), signal, controller, start: () => undefined, isUnseen });
+        const hasFoundNoController = this.#presences.some(({ is }) => is === 'unseen');
+        return await change({
+          bell: new WakeSignal(),
+          signal,
+          controller,
+          start: () => undefined,
+          hasFoundNoController,
+        });
       } catch (error) {
         if (interrupted.aborted)
           io.stderr.write(`Interrupted: ${job.afterwards?.(true) ?? this.#whatFollows()}.\n`);
@@ -249,7 +255,7 @@ export class Driver {
           signal: AbortSignal.any([lock.signal, controller.failed]),
           controller,
           start,
-          isUnseen: false,
+          hasFoundNoController: false,
         });
       } finally {
         await controller.stop();

@@ -75,7 +75,11 @@ export async function followRollouts(
   const rollouts = written.map((one) => new Rollout(one, run, since, new Causes(session, call, one.hide)));
   const look = async (followed: Followed, now: number): Promise<RolloutView[]> => {
     const views = await Promise.all(rollouts.map((one) => one.look(followed, now)));
-    if (run.isUnseen && now - since > PATIENCE_MS && views.every(({ state }) => state.phase === 'queued'))
+    if (
+      run.hasFoundNoController &&
+      now - since > PATIENCE_MS &&
+      views.every(({ state }) => state.phase === 'queued')
+    )
       throw new Unanswered(scope.namespace ?? session.namespace);
     return withoutHopeless(views);
   };
@@ -126,6 +130,7 @@ function hasDryRunEnded({ release, state }: RolloutView): boolean {
   if (reason.startsWith('WaitingFor')) return true;
   // A failure is about to end the rollout, and only that end says whether anything was changed.
   if (failsCommand(reason)) return false;
+  // The attempt is removed when all objects are applied.
   const { attempt } = release.status ?? {};
   return attempt === undefined || attempt.dryRunPassed;
 }

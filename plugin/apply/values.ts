@@ -1,6 +1,8 @@
 // Puts the values of a command into the Release (docs/guides/apply.md, "Values"). They replace those of an earlier command, unless
 // `--reuse-values` is given, and they are added to those of a Release in a file.
 //
+// In a Release, a later one of these overrides an earlier one: `valuesFiles` (read from `valuesSource`), `valuesFrom`, `values`, and `set`.
+//
 // Example: `--values prod.yaml --set replicas=3 --set-file key=tls.key` gives an upload with `prod.yaml`, an entry of `helm.set`, and an entry of
 // `helm.valuesFrom` whose upload has the key. Files never stand in the Release itself, since they often have passwords.
 import { basename } from 'node:path';
@@ -44,25 +46,26 @@ export async function withValues(
   uploader: Uploader,
 ): Promise<{ spec: ReleaseSpec; uploads: KubeObject[]; notes: string[] }> {
   const input = mergingMaps(given);
-  const { flags, named, written } = input;
+  const { flags, named } = input;
+  const isFromFile = input.written !== undefined;
   const { spec } = release;
   const before = spec.content?.helm ?? {};
   const bare = withoutValues(before);
   const hasValues = JSON.stringify(bare) !== JSON.stringify(before);
   const changesValues = namesValues(input) || (flags.resetValues && hasValues);
   if (!changesValues) {
-    const isSurprising = hasValues && written === undefined && !flags.reuseValues;
+    const isSurprising = hasValues && !isFromFile && !flags.reuseValues;
     return { spec, uploads: [], notes: isSurprising ? [keptValuesNote(release)] : [] };
   }
   // As in helm, --reset-values wins.
-  const keeps = !flags.resetValues && (written !== undefined || flags.reuseValues);
+  const keeps = !flags.resetValues && (isFromFile || flags.reuseValues);
   const kept = keeps ? withoutReplaced(before, input) : bare;
-  const filed = await withFiles(uploader, kept, input);
-  const { helm, uploads } = withLiterals(uploader, withSets(filed.helm, input), input);
-  const isOverridden = named.values.length > 0 && helm.valuesSource !== undefined && hasValuesFrom(helm);
+  const withValuesFiles = await withFiles(uploader, kept, input);
+  const { helm, uploads } = withLiterals(uploader, withSets(withValuesFiles.helm, input), input);
+  const isOverridden = named.values.length > 0 && helm.valuesSource !== undefined && hasWholeFileEntry(helm);
   return {
     spec: { ...spec, content: { ...spec.content, helm } },
-    uploads: [...filed.uploads, ...uploads],
+    uploads: [...withValuesFiles.uploads, ...uploads],
     notes: [
       ...(isOverridden ? ['its spec.content.helm.valuesFrom overrides --values'] : []),
       ...(named.values[0]?.path === OF_HELM
@@ -88,7 +91,7 @@ function isPrinted(flags: Flags): boolean {
 }
 
 /** Whether an entry of `valuesFrom` has a whole file of values. Such an entry overrides the values files. */
-function hasValuesFrom({ valuesFrom = [] }: Helm): boolean {
+function hasWholeFileEntry({ valuesFrom = [] }: Helm): boolean {
   return valuesFrom.some(({ targetPath }) => targetPath === undefined);
 }
 
@@ -110,7 +113,12 @@ async function withFiles(
     return { helm: { ...helm, values }, uploads: [] };
   }
   // `import` puts values into `valuesFrom`, which a values file could not override. So the new files become later entries of that list.
-  if (hasValuesFrom(helm) && helm.values === undefined && !named.values.some(({ text }) => isEncrypted(text)))
+  // That does not work beside `values`, which would override them, nor for an encrypted file, since only values files are decrypted.
+  if (
+    hasWholeFileEntry(helm) &&
+    helm.values === undefined &&
+    !named.values.some(({ text }) => isEncrypted(text))
+  )
     return withValuesFrom(uploader, helm, named.values);
   const earlier = await uploadedFiles(
     helm,
@@ -148,7 +156,7 @@ async function uploadedFiles(
 /** Adds the texts of `--set-file` and `--set-literal`. */
 function withLiterals(uploader: Uploader, helm: Helm, { flags, named: { literals } }: ValuesInput): Valued {
   if (isPrinted(flags)) {
-    const texts = literals.map(({ path, text }) => `${path}=${text.replaceAll(/[,{\\]/g, '\\$&')}`);
+    const texts = literals.map(({ path, text }) => `${path}=${escapedForSet(text)}`);
     return { helm: withLists(helm, { setString: [...(helm.setString ?? []), ...texts] }), uploads: [] };
   }
   return withValuesFrom(
@@ -156,6 +164,10 @@ function withLiterals(uploader: Uploader, helm: Helm, { flags, named: { literals
     helm,
     literals.map(({ path, text }) => ({ targetPath: path, text })),
   );
+}
+
+function escapedForSet(text: string): string {
+  return text.replaceAll(/[,{\\]/g, '\\$&');
 }
 
 /** Uploads each text as a Secret, and adds an entry of `valuesFrom` for it. Without `targetPath`, the text is a whole file of values. */

@@ -23,11 +23,12 @@ import { loadEarlier } from '../rendering/render.ts';
 
 /** @throws ReconcileError while a hook of the stranded version may finish */
 export async function endStrandedVersion(context: RolloutContext): Promise<void> {
+  // The stranded version takes the same steps, and must not end itself.
+  if (isStranded(context.current)) return;
   const { current: wanted, attempt, jobs } = context;
   const stranded = strandedVersion(context.run.stored.release.status);
-  // The sync of the stranded version itself comes here too.
-  const isOwnSync = isStranded(wanted);
-  if (stranded === undefined || isFrozenByUpgrade(stranded) || isOwnSync) return;
+  // A version that was stranded before an upgrade of Convoy is left alone.
+  if (stranded === undefined || isFrozenByUpgrade(stranded)) return;
 
   const run = strandedRun(context.run, stranded);
   const mayStillPass =
@@ -40,11 +41,13 @@ export async function endStrandedVersion(context: RolloutContext): Promise<void>
   const version = await loadEarlier(run, wanted, stranded).catch(
     unless((error) => error instanceof RenderUnreadable || error instanceof RegistryError),
   );
+  // These hooks are only observed and ended, by their record. None is started, so the wanted render does if the own one is lost.
   const strandedHooks = new LifecycleHooks(run, version ?? wanted, undefined);
   await strandedHooks.observe();
-  if (mayStillPass && version !== undefined && strandedHooks.verdict === undefined)
-    await recordIfPassed(run, version, jobs);
+  const haveHooksPassed = strandedHooks.verdict === undefined;
+  if (mayStillPass && version !== undefined && haveHooksPassed) await recordIfPassed(run, version, jobs);
   await strandedHooks.endForNextVersion({ isForced: attempt?.request?.force === true });
+  // If the stranded version has just completed the install of a chart, the wanted one must be rendered again as an upgrade.
   if (wanted.purpose === 'Sync') context.hooks.refuseOutdated();
 }
 
@@ -54,6 +57,7 @@ async function recordIfPassed(
   jobs: RolloutContext['jobs'],
 ): Promise<void> {
   if (!isWhollyApplied(run.release, version)) return;
+  // The comparison lets the observer assess the objects for this render.
   await compareRender(run, version, appliedObjects(run.release, version), jobs, { isBesideNext: true });
   const { health } = assess(run, version, healthReader(run, version));
   // A version that only waits for a user to delete OnDelete pods counts too. That can take weeks, and a rollback must not skip them all.
