@@ -156,7 +156,10 @@ describe.each<Format>(sized({ short: [8], long: [1, 2, 3, 4, 5, 6, 7] }))(
             inventory,
           } = status;
           const waves = status.waves?.map(({ number, startedAt }) => [number, startedAt]);
-          const records = { lastSuccessful, lastHealthy, history, hooks, pin, inventory, waves };
+          // A version whose health was never assessed becomes the fallback when it is first seen healthy.
+          const wasAssessed = condition(old, 'Healthy')?.reason !== 'NotAssessed';
+          const fallback = wasAssessed ? lastHealthy : [lastHealthy?.renderRef, lastHealthy?.revision];
+          const records = { lastSuccessful, fallback, history, hooks, pin, inventory, waves };
           return {
             ...records,
             name,
@@ -343,7 +346,8 @@ describe.each<Format>(sized({ short: [8], long: [1, 2, 3, 4, 5, 6, 7] }))(
       // The Secrets of a set are left to the garbage collector. Claims stay, and so do the passwords beside them.
       const passwords = [
         ...(format === 7 ? ['secret/key'] : []),
-        ...(format === 6 || format === 7 ? ['secret/login', 'secret/of-child'] : []),
+        ...(format >= 5 && format <= 7 ? ['secret/login'] : []),
+        ...(format === 6 || format === 7 ? ['secret/of-child'] : []),
         ...(format >= 4 ? ['secret/stored'] : []),
         ...(format >= 8 ? ['secret/dropping'] : []),
       ].sort();
