@@ -174,3 +174,8 @@ export function lastPassed(release: Release): RenderRecord | undefined {
 export function hasRolloutFailed(rollout: { state: string } | undefined): boolean {
   return rollout?.state === 'Failed' || rollout?.state === 'RolledBack';
 }
+
+/** Whether a user has removed the pin since the last reconcile. The render of the source then counts as new, even if it is the same. */
+export function isUnpinned({ spec, status }: Release): boolean {
+  return status?.pin !== undefined && spec.pin === undefined;
+}

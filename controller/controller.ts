@@ -2,6 +2,7 @@ import { RESOURCES } from '../api/group.ts';
 import { type KubeObject, storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import type { TargetCluster } from '../apply/cluster/cluster.ts';
+import { Stages } from './observer/stages.ts';
 import { releaseMessage } from '../engine/notifications/messages.ts';
 import { holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
 import type { Fence } from '../kube/lease/term.ts';
@@ -252,6 +253,7 @@ export class Controller {
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
+      stages: manager.add(new Stages(this.#releases, wake), remembering),
       nextOwners: new NextOwners(this.#releases, wake, (one, other) =>
         this.#clusters.sharesTarget(one, other),
       ),

@@ -4,6 +4,8 @@ import type { LocalSource } from '../render/renderRelease.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
+import { releaseAsTaken, takenRevision } from '../../engine/promotion/seen.ts';
+import { revisionWord } from '../../engine/source/revisions.ts';
 
 /** What is compared with the cluster. */
 export interface DiffInput {
@@ -26,7 +28,8 @@ export async function releaseInput(
   reference?: Reference,
 ): Promise<DiffInput> {
   const release = await getRelease(session, name);
-  if (reference === undefined) return { release, local: undefined, notes: stateNotes(release) };
+  if (reference === undefined)
+    return { release, local: undefined, notes: [...revisionNotes(release), ...stateNotes(release)] };
   const store = await StoredRenders.of(session, release);
   const named = resolveReference(reference, release, store.held);
   const stored = { renderRef: named.renderRef, ...(await store.read(named)) };
@@ -46,4 +49,13 @@ export function stateNotes({ metadata, spec }: Release, isPin = false): string[]
       ? []
       : ['the Release is pinned: this is what a sync would change without the pin']),
   ];
+}
+
+/** A stage of a promotion is compared with the revision that it has taken, which may not be the head of its source. */
+function revisionNotes(release: Release): string[] {
+  const taken = takenRevision(release.status);
+  if (taken === undefined || releaseAsTaken(release) === release) return [];
+  const next = release.status?.nextRevision;
+  const waiting = next === undefined ? [] : [`revision ${revisionWord(next.revision)} waits: ${next.why}`];
+  return [`this is revision ${revisionWord(taken.revision)}, which the Release has taken`, ...waiting];
 }

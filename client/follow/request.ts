@@ -1,7 +1,9 @@
 import { SYNC } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { parseSyncRequest } from '../../api/syncRequest.ts';
+import { supersededBy } from '../../api/syncResult.ts';
 import { releaseCondition } from '../state/readiness.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 
 export type RequestState =
   | { is: 'pending' | 'lost' }
@@ -35,6 +37,13 @@ export class TrackedRequest {
     if (taken === undefined) return { is: this.#isPending(release) ? 'pending' : 'lost' };
     this.#id = taken.id;
     const { result } = taken;
+    // In automatic mode, the request of a later pipeline takes nothing back.
+    const successor = recent.find(({ id }) => result === supersededBy(id));
+    if (successor !== undefined && release.status?.revisions !== undefined && !policyOf(release).isManual) {
+      this.#id = successor.id;
+      this.disregard(release);
+      return this.see(release);
+    }
     return {
       is: 'taken',
       result,

@@ -1,10 +1,14 @@
 // Follows a sync request for `release sync --wait`, until the version that it has applied is ready or has failed. A failure counts at once.
 //
 // Example: the request applies v2, and a new commit makes v3 before v2 is healthy. The command fails, since v2 is superseded.
+import { SYNC } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
+import { parseSyncRequest } from '../../api/syncRequest.ts';
 import { endedAs, supersededBy } from '../../api/syncResult.ts';
 import { wantedVersion } from '../../api/version.ts';
+import { FoundRevision } from './foundRevision.ts';
 import { failedDeleteHook } from '../../engine/hooks/chartHook.ts';
+import { policyOf } from '../../engine/objects/policy.ts';
 import { awaitsHealth } from '../../engine/summary/reasons.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { type RequestState, TrackedRequest } from './request.ts';
@@ -17,6 +21,7 @@ export class RequestFollower {
   readonly #request: TrackedRequest;
   /** The render that was applied for the request. */
   #render: string | undefined;
+  #found: FoundRevision | undefined;
 
   /** @param written the Release with the request */
   constructor(id: string, written: Release) {
@@ -50,7 +55,12 @@ export class RequestFollower {
         : failed('the request is lost: its annotation was overwritten or removed');
     }
     const { result, isUnanswered } = request;
-    if (result !== undefined && !/^Applied(?::|$)/.test(result)) return failed(result);
+    const isAtWork = result !== undefined || release.status?.attempt?.request?.id === this.id;
+    if (isAtWork) this.#found ??= FoundRevision.in(release, askedRevision(release, this.id));
+    const ofRevision = this.#found && ofFoundRevision(release, this.#found, result);
+    if (ofRevision !== undefined) return ofRevision;
+
+    if (result !== undefined && !isApplied(result)) return failed(result);
     const failure = isUnanswered ? undefined : failureIn(release);
     if (failure !== undefined) return failed(failure);
     // Behind a closed gate, the request stays open although the rollout has failed.
@@ -70,6 +80,37 @@ export class RequestFollower {
     if (renderRef === this.#render || renderRef === undefined) return undefined;
     return supersededBy(`a new version, ${renderRef}, before all objects were healthy`);
   }
+}
+
+/** @returns undefined if the request alone decides, since the Release has begun the revision at once and still has it */
+function ofFoundRevision(
+  release: Release,
+  found: FoundRevision,
+  result: string | undefined,
+): SyncState | undefined {
+  if (!found.hasWaited && found.isTakenBy(release)) return undefined;
+  const arrival = found.arrivalIn(release);
+  if (arrival === 'Passed') return { phase: 'done' };
+  // In manual mode, no later revision starts without another request, so the end of this one is final.
+  const { isManual, promoteFrom } = policyOf(release);
+  const hasEnded = result !== undefined && !isApplied(result);
+  const outlastsRequest = isManual ? found.hasWaited && !hasEnded : found.hasWaited || promoteFrom.length > 0;
+  if (!outlastsRequest) return undefined;
+
+  const why =
+    pinned(release) ?? (arrival === 'Behind' ? undefined : (failureIn(release) ?? failedRollout(release)));
+  if (why !== undefined) return failed(why);
+  const isReady = readinessOf(release).status === 'True' || isDoneWithoutHealth(release);
+  return arrival === 'Begun' && isReady ? { phase: 'done' } : RUNNING;
+}
+
+function askedRevision({ metadata }: Release, id: string): string | undefined {
+  const request = parseSyncRequest(metadata.annotations?.[SYNC] ?? '');
+  return 'invalid' in request || request.id !== id ? undefined : request.revision;
+}
+
+function isApplied(result: string): boolean {
+  return /^Applied(?::|$)/.test(result);
 }
 
 /** While a Release is pinned, a sync never applies the source. */

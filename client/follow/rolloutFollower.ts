@@ -5,6 +5,7 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { wantedFailure } from '../../api/version.ts';
+import { FoundRevision } from './foundRevision.ts';
 import { type RequestState, TrackedRequest } from './request.ts';
 import { failureIn, isDoneWithoutHealth, type Progress, QUEUED, RUNNING } from './verdict.ts';
 import { readinessOf, reasonOf } from '../state/readiness.ts';
@@ -47,6 +48,7 @@ export class RolloutFollower {
   readonly #written: Written;
   readonly #request: TrackedRequest | undefined;
   #rolledBackAt: number | undefined;
+  #found: FoundRevision | undefined;
 
   constructor(written: Written) {
     this.#written = written;
@@ -64,10 +66,18 @@ export class RolloutFollower {
       return failedWith({ kind: 'Deleted' });
     if ((metadata.generation ?? 0) > generation) return failedWith({ kind: 'Superseded' });
     if (this.#hasOlderStatus(release, request)) return QUEUED;
+    this.#found ??= FoundRevision.in(release);
     if (awaitsHooks(release)) return RUNNING;
-    return this.#rolledBackAt === undefined
-      ? ofVersion(release)
-      : ofRollback(release, nowMs - this.#rolledBackAt);
+    const state =
+      this.#rolledBackAt === undefined ? ofVersion(release) : ofRollback(release, nowMs - this.#rolledBackAt);
+    return state.phase === 'done' && this.#hasHeadToWaitFor(release) ? RUNNING : state;
+  }
+
+  /** A stage of a promotion is ready with an older revision while the head of its source waits. */
+  #hasHeadToWaitFor(release: Release): boolean {
+    if (this.#found?.hasWaited !== true) return false;
+    const arrival = this.#found.arrivalIn(release);
+    return arrival === 'Behind' || arrival === 'Waiting';
   }
 
   /** Whether the status is from before the spec, the request or the input of the command. */

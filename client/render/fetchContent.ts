@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
+import { releaseAsTaken } from '../../engine/promotion/seen.ts';
 import { asType } from '../../engine/source/contentType.ts';
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
@@ -69,7 +70,7 @@ export async function fetchContent(
       dependencies = [],
       bases = [],
       keys,
-    } = await fetchWhole(release, fetcher, {
+    } = await fetchWhole(releaseAsTaken(release), fetcher, {
       ...(local && { own: { revision: '', files: local, archives: [] } }),
       recorded: release.status?.chart?.dependencies ?? [],
     });

@@ -1,12 +1,12 @@
 import type { Cluster } from '../../api/cluster.ts';
 import type { ConditionType, ReadyReason } from '../../api/conditions.ts';
 import type { Condition, Release } from '../../api/release.ts';
-import { wantedVersion } from '../../api/version.ts';
+import { appliedVersion, wantedVersion } from '../../api/version.ts';
 import { detailsIn, isOver, type ListedState, listedStateOf } from '../../engine/summary/listedState.ts';
 import { sentence } from '../../api/text.ts';
 import type { Tone } from '../text/text.ts';
 import { hasNoController } from './liveness.ts';
-import { meaningOf } from '../../engine/summary/reasons.ts';
+import { isQueued, meaningOf } from '../../engine/summary/reasons.ts';
 
 /** Whether a Release is ready: its Ready condition, or Unknown if the status is missing or outdated. */
 export interface Readiness {
@@ -63,18 +63,19 @@ export function readinessOf(release: Release): Readiness {
  */
 function sinceOf({ metadata, status = {} }: Release, ready: Condition): string {
   if (ready.status === 'True') return ready.lastTransitionTime;
+  // Each commit begins another attempt, but the wait has lasted since the Release was last ready, or has last applied a version.
+  if (isQueued(ready.reason)) return latestOf(ready.lastTransitionTime, [appliedVersion(status)?.at]);
   const { attempt } = status;
   const wanted = wantedVersion(status);
-  const begun = [
-    ready.lastTransitionTime,
+  return latestOf(ready.lastTransitionTime, [
     metadata.deletionTimestamp,
     attempt?.startedAt,
     wanted?.failure === undefined ? undefined : wanted.at,
-  ];
-  return begun.reduce<string>(
-    (last, at = '') => (Date.parse(at) > Date.parse(last) ? at : last),
-    ready.lastTransitionTime,
-  );
+  ]);
+}
+
+function latestOf(first: string, others: readonly (string | undefined)[]): string {
+  return others.reduce<string>((last, at = '') => (Date.parse(at) > Date.parse(last) ? at : last), first);
 }
 
 /** The state of a Release, and the sentence about it. */

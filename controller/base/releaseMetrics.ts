@@ -17,6 +17,12 @@ export class ReleaseMetrics {
   #releases: () => readonly Release[] = () => [];
 
   constructor(meter: Instruments) {
+    meter.computed(
+      'convoy_revision_wait_seconds',
+      'The age of the oldest revision that has not reached a stage of a promotion',
+      ['namespace', 'release'],
+      () => this.#releases().flatMap(behindRows),
+    );
     meter.computed('convoy_objects', 'Objects of Releases by health', ['health'], () =>
       healthRows(this.#releases()),
     );
@@ -64,6 +70,14 @@ function notReadyRows(release: Release): Row[] {
   const { state } = listedStateOf(release, { reason: ready.reason as ReadyReason, message: '' });
   const { namespace = '', name } = release.metadata;
   return [[{ namespace, release: name, state, reason: ready.reason }, 1]];
+}
+
+/** A stage that has begun the head of its source has no series. */
+function behindRows({ metadata: { namespace = '', name: release }, status }: Release): Row[] {
+  if (status?.behindSince === undefined) return [];
+  return [
+    [{ namespace, release }, Math.max(0, Math.round((Date.now() - Date.parse(status.behindSince)) / 1000))],
+  ];
 }
 
 function unprunedRows({ metadata: { namespace = '', name: release }, status }: Release): Row[] {

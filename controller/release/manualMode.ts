@@ -16,6 +16,7 @@ import { labelledOwner, ownerLabels } from '../../api/ownership.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { isWantedVersion, wantedFailure } from '../../api/version.ts';
 import { otherOwner } from '../../apply/live/otherOwner.ts';
+import { notPromoted } from './applying/promotion.ts';
 import { compareRender } from './drift.ts';
 import type { RolloutContext } from './health/context.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
@@ -61,8 +62,10 @@ export async function checkDrift(context: RolloutContext, decided: Decided): Pro
     const ofPrune = running && extent !== 'PartlyApplied' ? await pruneWaiting(run, running) : undefined;
     const earlierStop = failure ?? ofPrune;
     seen = await inspectByExtent(context, extent, running);
-    if (extent === 'NotApplied')
-      return { ...decided, ...seen, stop: earlierStop ?? waitsForSync(run.release, current, seen.drift) };
+    if (extent === 'NotApplied') {
+      const wait = notPromoted(run, context.choice) ?? waitsForSync(run.release, current, seen.drift);
+      return { ...decided, ...seen, stop: earlierStop ?? wait };
+    }
 
     const rejection = extent === 'PartlyApplied' && failure?.stage === 'Apply' ? failure : undefined;
     const judged = await decideAgain(context, decided, { ...seen, isAuthorised: false, stop: rejection });

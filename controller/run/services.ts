@@ -1,6 +1,7 @@
 import { type Release, type ReleaseStatus } from '../../api/release.ts';
 import type { TargetCluster } from '../../apply/cluster/cluster.ts';
 import type { LocalRun } from '../../apply/localRun.ts';
+import type { Stages } from '../observer/stages.ts';
 import type { ReleaseNotification } from '../../engine/notifications/ofRelease.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
@@ -59,6 +60,7 @@ export interface Services {
   clusterWaves: ClusterWaves;
   /** The Releases that wait for others. */
   dependents: Uses;
+  stages: Stages;
   stale: StaleStatuses;
   nextOwners: NextOwners;
   ownershipQueries: OwnershipQueries;

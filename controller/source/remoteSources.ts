@@ -42,6 +42,8 @@ export interface Reader {
 /** The content of a source, and why a newer one could not be fetched. */
 export interface RemoteResult {
   content: RemoteContent;
+  /** How long ago the server was last asked, and had this content. */
+  ageMs: number;
   problem?: SourceError;
   /** `verify` has refused a newer version. So this content must not begin to be applied. */
   isSuperseded?: boolean;
@@ -169,6 +171,7 @@ export class RemoteSources {
     if (latest !== undefined && isUsable && this.#folders.has(latest.folder))
       return {
         content: latest.content,
+        ageMs: performance.now() - known.askedMs,
         ...(failure && { problem: failure.problem, isSuperseded: known.isRefused === true }),
       };
     throw failure?.problem ?? new SourceError(`${remote.label} has no content`, { retryable: true });

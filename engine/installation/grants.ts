@@ -1,3 +1,4 @@
+import { RESOURCES } from '../../api/group.ts';
 import { GRANTS, DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { InstallSettings } from './installation.ts';
@@ -72,6 +73,28 @@ export function memberGrants(resources: readonly string[], teams: readonly strin
     ];
   });
   return resources.length === 0 ? [] : [...teams.map(accountIn), ...roles];
+}
+
+/** Returns the rights for Releases in some namespaces to promote from these Releases. They may get them, and no others. */
+export function promotionGrants(
+  stages: readonly { namespace: string; name: string }[],
+  teams: readonly string[],
+): KubeObject[] {
+  const { group, plural } = RESOURCES.Release;
+  const grants = stages.flatMap(({ namespace, name: release }): KubeObject[] => {
+    const name = `convoy-promote-from:${release}`;
+    const rules = [{ apiGroups: [group], resources: [plural], resourceNames: [release], verbs: ['get'] }];
+    const bindings = teams.map((team) => ({
+      ...binding({ name: `${name}:${team}`, namespace }, name, {
+        kind: 'ServiceAccount',
+        name: ACCOUNT,
+        namespace: team,
+      }),
+      roleRef: { apiGroup: RBAC, kind: 'Role', name },
+    }));
+    return [{ apiVersion: `${RBAC}/v1`, kind: 'Role', metadata: { name, namespace }, rules }, ...bindings];
+  });
+  return stages.length === 0 ? [] : [...teams.map(accountIn), ...grants];
 }
 
 /** The bindings that a smaller or another grant for the same namespaces replaces. */

@@ -89,9 +89,12 @@ function withLatest(release: Release, before: readonly StoredCommit[]): readonly
   const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
   const commit = hasNoRender ? fetched : rendered;
   if (commit === undefined) return replaced(before, 'The source was changed');
+  // A head that waits for an earlier stage may be skipped, and it has not succeeded even if it changes no object here.
+  const isHeld = status.nextRevision !== undefined && status.nextRevision.revision === source?.revision;
+  if (isHeld && !hasNoRender) return before;
   const listed = listedStateOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
   const isReady = ready.status === 'True' && isAppliedVersion(status, renderRef);
-  const isWaiting = ready.reason === 'WaitingForSync';
+  const isWaiting = isCausedBy(ready.reason, 'Request', 'Dependency');
   const state = isReady
     ? 'Succeeded'
     : !isQueued(ready.reason) && isFailing(listed, status)

@@ -22,7 +22,8 @@ export function releaseMessage(release: Release, news: ReleaseNotification): Mes
   const { event, title, summary, details, remedies, listed } = news;
   const why = `kubectl convoy release why ${name} -n ${namespace}`;
   const { state, reason } = listed ?? {};
-  const { renderRef, revision } = versionIn(release, reason) ?? {};
+  const { renderRef, revision } =
+    (event === 'ApprovalNeeded' ? wantedVersion(release.status) : versionIn(release, reason)) ?? {};
   const facts = commitFactsOf(release.status, revision);
   const commit = listed && commitText(facts);
   const lines = [

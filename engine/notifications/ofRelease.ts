@@ -1,12 +1,19 @@
 import type { ReadyReason } from '../../api/conditions.ts';
 import { MAX_ANNOUNCED } from '../../api/limits.ts';
 import type { AllowedDrift, Notified, Release, ReleaseEvent, ReleaseStatus } from '../../api/release.ts';
-import { appliedVersion, hasRolloutFailed, strandedVersion, wantedVersion } from '../../api/version.ts';
+import {
+  appliedVersion,
+  hasRolloutFailed,
+  runsWantedVersion,
+  strandedVersion,
+  wantedVersion,
+} from '../../api/version.ts';
+import { revisionWord } from '../source/revisions.ts';
 import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { hasStrandedFailure } from '../status/stranded.ts';
 import { plainLines } from '../summary/advice.ts';
-import { remedyFactsOf, remedyFor } from '../summary/remedies.ts';
+import { remedyFactsOf, remedyFor, shownRevisionOf, syncCommand } from '../summary/remedies.ts';
 import {
   detailsIn,
   isFailing,
@@ -28,7 +35,7 @@ export interface ReleaseNotification {
   title: string;
   summary: string;
   details: string[];
-  /** Lines that begin with `kubectl ` are commands. */
+  /** Sentences and commands. */
   remedies: string[];
   listed?: ListedState;
 }
@@ -62,9 +69,22 @@ export function withNotifications(
       : failure.length > 0
         ? afterFailure(known, failure.join(' '), now)
         : { notified: known, events: [] };
-  const notifications = events.map((event) => ({ event, ...told(release, listed, ready.message) }));
+  const notifications: ReleaseNotification[] = events.map((event) => ({
+    event,
+    ...told(release, listed, ready.message),
+  }));
+  const offered = offeredRevision(release, ready.reason);
+  const isNewOffer = offered !== undefined && notified.offered?.includes(offered) !== true;
+  if (isNewOffer) notifications.push(approvalNotification(release, listed, offered));
+  const withOffer = isNewOffer
+    ? { ...notified, offered: [offered, ...(notified.offered ?? [])].slice(0, MAX_ANNOUNCED) }
+    : notified;
   const commits = wantsCommits(spec) ? [...commitsOfRelease(release, stored)] : [];
-  return { status: { ...status, notified, ...(commits.length > 0 && { commits }) }, notifications, ...due };
+  return {
+    status: { ...status, notified: withOffer, ...(commits.length > 0 && { commits }) },
+    notifications,
+    ...due,
+  };
 }
 
 interface Decision {
@@ -127,6 +147,32 @@ function told(release: Release, listed: ListedState, message: string): Omit<Rele
     summary,
     details: [...edits, ...details],
     remedies: plainLines(remedies),
+    listed,
+  };
+}
+
+/** The revision of a new version that only lacks a sync request. A request for drift or for a prune approves no revision. */
+function offeredRevision(release: Release, reason: string): string | undefined {
+  const isOffered = reason === 'WaitingForSync' && !runsWantedVersion(release.status);
+  return isOffered ? shownRevisionOf(release) : undefined;
+}
+
+function approvalNotification(
+  { metadata: { name, namespace = '' } }: Release,
+  listed: ListedState,
+  revision: string,
+): ReleaseNotification {
+  return {
+    event: 'ApprovalNeeded',
+    title: 'a revision waits for approval',
+    summary: `Revision ${revisionWord(revision)} is ready for approval.`,
+    details: [],
+    remedies: [
+      'To see what it changes:',
+      `kubectl convoy release diff ${name} -n ${namespace}`,
+      'To approve it:',
+      syncCommand({ name, namespace, revision }),
+    ],
     listed,
   };
 }

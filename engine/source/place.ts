@@ -2,6 +2,7 @@ import type { Source } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { omit } from '../objects/value.ts';
 import { parseGitUrl } from './gitUrl.ts';
+import { digestIn, nameIn } from './revisions.ts';
 
 /** Whether a source is the same from each namespace. */
 export function hasAddress(source: Source): boolean {
@@ -39,6 +40,28 @@ export function originOf({ git, oci, http, flux, configMap, secret }: Source): s
 /** Whether the revisions of a source are given to it outside of the cluster, as commits and tags are. */
 export function hasOwnRevisions(source: Source): boolean {
   return hasAddress(source) || source.flux !== undefined;
+}
+
+/** Whether a source follows a branch, a tag or a range, and can also name one revision of that. */
+export function isMoving({ git, oci, chart }: Source): boolean {
+  return (
+    (git !== undefined && git.commit === undefined) ||
+    (oci !== undefined && oci.digest === undefined) ||
+    chart?.semver !== undefined
+  );
+}
+
+/** A moving source, fixed at one commit, digest or version. @param revision such as `main@sha1:…` or `1.4.2@sha256:…` */
+export function atRevision({ git, oci, chart }: Source, revision: string): Source {
+  const digest = digestIn(revision);
+  if (git !== undefined)
+    return {
+      git: { ...omit(git, 'branch', 'tag', 'semver'), commit: digest.slice(digest.indexOf(':') + 1) },
+    };
+  if (oci !== undefined) return { oci: { ...omit(oci, 'tag', 'semver'), digest } };
+  // Tags have `_` for the `+` of a version.
+  const version = nameIn(revision).replace('_', '+');
+  return chart === undefined ? {} : { chart: { ...omit(chart, 'semver'), version } };
 }
 
 /** The version of a chart, as opposed to a range. */

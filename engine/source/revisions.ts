@@ -17,8 +17,19 @@ export function withValuesRevision(own: string, values: string): string {
   return own + BEFORE_VALUES + values;
 }
 
-function partsOf(revision: string): string[] {
+/** The revision of the source, and then that of the values if they have a source of their own. */
+export function partsOf(revision: string): string[] {
   return revision.split(BEFORE_VALUES);
+}
+
+/** The branch, tag or version in one part of a revision; empty if it has none. */
+export function nameIn(part: string): string {
+  return part.slice(0, Math.max(0, part.lastIndexOf('@')));
+}
+
+/** The commit or digest in one part of a revision, such as `sha1:…`. */
+export function digestIn(part: string): string {
+  return part.slice(part.lastIndexOf('@') + 1);
 }
 
 /** The shortest argument of `--revision` that users can recognize, and that names all of a revision. */
@@ -77,13 +88,23 @@ export function keptCommitNotes(
   status: ReleaseStatus,
   fetched: readonly CommitNote[] = [],
 ): CommitNote[] | undefined {
-  const { source, history = [] } = status;
+  const { source, nextRevision, history = [], revisions = [] } = status;
   const wanted = wantedVersion(status);
   const applied = appliedVersion(status);
   const fallback = fallbackVersion(status);
   const stranded = strandedVersion(status);
   const unfinished = unfinishedVersions(status);
-  const named = [source, wanted, applied, fallback, stranded, ...unfinished, ...history];
+  const named = [
+    source,
+    nextRevision,
+    wanted,
+    applied,
+    fallback,
+    stranded,
+    ...unfinished,
+    ...history,
+    ...revisions,
+  ];
   const known = { commitNotes: [...fetched, ...(status.commitNotes ?? [])] };
   const notes = new Set(named.flatMap((one) => commitNotesOf(known, one?.revision)));
   return notes.size === 0 ? undefined : [...notes].slice(0, MAX_COMMIT_NOTES);

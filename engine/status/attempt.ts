@@ -6,7 +6,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Attempt, Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
-import { fallbackVersion, hasRolloutFailed, isAppliedVersion } from '../../api/version.ts';
+import { fallbackVersion, hasRolloutFailed, isAppliedVersion, isUnpinned } from '../../api/version.ts';
 import { objectsOfWave, type Plan } from '../plan/plan.ts';
 import { isRollingBack } from './rolloutRecord.ts';
 import { endRequests, type SyncStatus } from './syncRequests.ts';
@@ -89,11 +89,6 @@ export function hasBegun(release: Release, renderRef: string): boolean {
 function isAttemptFor(release: Release, renderRef: string): boolean {
   const { attempt } = release.status ?? {};
   return attempt?.kind === 'Rollback' ? isRollingBack(release, renderRef) : attempt?.renderRef === renderRef;
-}
-
-/** Whether a user has removed the pin since the last reconcile. The render of the source then counts as new, even if it is the same. */
-export function isUnpinned({ spec, status }: Release): boolean {
-  return status?.pin !== undefined && spec.pin === undefined;
 }
 
 /**

@@ -86,7 +86,7 @@ export function passedFieldsOf(
 }
 
 /** The version that passes in this reconcile: it was seen healthy, and nothing puts that in doubt. */
-function passesNow({ status: before = {} }: Release, progress: Progress): RenderId | undefined {
+export function passesNow({ status: before = {} }: Release, progress: Progress): RenderId | undefined {
   const healthy = valueIn(progress.healthy);
   // An emergency edit may be all that keeps the render healthy.
   if (healthy === undefined || before.allowedDrift !== undefined) return undefined;

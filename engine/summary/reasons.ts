@@ -2,7 +2,7 @@
 // To add a reason, see docs/development/design.md, "Where to add something".
 import type { ReadyReason } from '../../api/conditions.ts';
 
-/** Causes with which a Release waits for other Releases: a dependency, a lower wave of its Cluster, or the owner of an object. */
+/** Causes with which a Release waits for other Releases: a dependency or an earlier stage, a lower wave of its Cluster, or the owner of an object. */
 const OTHER_RELEASES = ['Dependency', 'LowerWave', 'Owner'] as const;
 
 /** What keeps a Release from being ready. A wait and the failure in which it can end have the same cause. */
@@ -56,6 +56,7 @@ const MEANINGS: Readonly<Record<ReadyReason, Meaning>> = {
   Deleting: { state: 'Waiting', cause: 'Deletion', failure: 'ForCommands', final: 'Always', fleet: 'No' },
   WaitingForSync: { state: 'Waiting', cause: 'Request', failure: 'No', final: 'No', fleet: 'No' },
   WaitingForDependency: { state: 'Waiting', cause: 'Dependency', failure: 'No', final: 'No', fleet: 'No' },
+  WaitingForPromotion: { state: 'Waiting', cause: 'Dependency', failure: 'No', final: 'No', fleet: 'No' },
   DependencyFailed: { state: 'Failed', cause: 'Dependency', failure: 'Yes', final: 'No', fleet: 'No' },
   WaitingForClusterWave: { state: 'Waiting', cause: 'LowerWave', failure: 'No', final: 'No', fleet: 'No' },
   ClusterWaveFailed: { state: 'Failed', cause: 'LowerWave', failure: 'Yes', final: 'No', fleet: 'No' },

@@ -14,6 +14,7 @@ interface Place {
   key: string;
   cluster: string;
   wave: number;
+  /** Its dependencies and its earlier stages. */
   dependsOn: string[];
 }
 
@@ -77,8 +78,8 @@ function placeIn(object: KubeObject | undefined): Place | undefined {
       textAt(object, '/spec/clusterRef/name'),
     ].join('/'),
     wave: typeof wave === 'number' ? wave : DEFAULTS.clusterWave,
-    dependsOn: [valueAt(object, '/spec/syncPolicy/dependsOn') ?? []]
-      .flat()
+    dependsOn: ['dependsOn', 'promoteFrom']
+      .flatMap((field) => valueAt(object, `/spec/syncPolicy/${field}`) ?? [])
       .map((one) =>
         storeKey({ namespace: textAt(one, '/namespace') ?? namespace, name: textAt(one, '/name') ?? '' }),
       ),

@@ -43,6 +43,14 @@ spec:
             description: "To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}"
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
+        - alert: ConvoyPromotionStuck
+          expr: max by (cluster, namespace, release) (convoy_revision_wait_seconds) >= 86400
+          labels:
+            severity: warning
+          annotations:
+            summary: A revision has not reached Release {{ $labels.release }} in {{ $labels.namespace }} for a day
+            description: "To see what it waits for: kubectl convoy release stages {{ $labels.release }} -n {{ $labels.namespace }}"
+            runbook: docs/on-call/WaitingForPromotion.md
         - record: convoy_set:failing:max
           expr: max by (cluster, namespace, set, reason) (convoy_set_ready{reason=~"ExpansionFailed|Conflict|Rejected|RolloutStopped|WaitingForApproval|UnexpectedError"}) == 0
         - record: convoy_set:failing:since

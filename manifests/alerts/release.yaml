@@ -43,6 +43,17 @@ groups:
           severity: warning
         annotations: *release
 
+      # A stage stays ready while a revision waits, so no other alert sees that nothing reaches it.
+      - alert: ConvoyPromotionStuck
+        expr: max by (cluster, namespace, release) (convoy_revision_wait_seconds) >= 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: A revision has not reached Release {{ $labels.release }} in {{ $labels.namespace }} for a day
+          description: >-
+            To see what it waits for: kubectl convoy release stages {{ $labels.release }} -n {{ $labels.namespace }}
+          runbook: docs/on-call/WaitingForPromotion.md
+
       - record: convoy_set:failing:max
         expr: >-
           max by (cluster, namespace, set, reason)

@@ -2274,6 +2274,29 @@ spec:
                       description: Releases that must be ready before a new render is applied. The ServiceAccount needs the right to get them.
                       maxItems: 128
                       x-kubernetes-list-type: atomic
+                    promoteFrom:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - name
+                        properties:
+                          namespace:
+                            type: string
+                            description: "Its namespace. Default: that of this Release."
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            maxLength: 63
+                          name:
+                            type: string
+                            description: Its name.
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            maxLength: 253
+                        description: Another Release.
+                      description: Earlier stages with the same source. This Release takes the newest revision that has passed on all of them. The ServiceAccount needs the right to get them.
+                      maxItems: 8
+                      x-kubernetes-list-type: atomic
                     createNamespace:
                       type: object
                       properties:
@@ -2661,10 +2684,11 @@ spec:
                             - Recovered
                             - Succeeded
                             - AllowedDriftEnding
+                            - ApprovalNeeded
                           description: An event.
                         description: "What it hears of. Default: all but Succeeded."
                         minItems: 1
-                        maxItems: 4
+                        maxItems: 5
                         x-kubernetes-list-type: atomic
                     description: A receiver of messages.
                   description: Who hears of failures and recoveries.
@@ -2923,6 +2947,101 @@ spec:
                       maxItems: 64
                       x-kubernetes-list-type: atomic
                   description: The last version that was fetched from the source.
+                revisions:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - revision
+                      - sources
+                      - seenAt
+                      - state
+                    properties:
+                      revision:
+                        type: string
+                        description: The revision of the source.
+                        maxLength: 1024
+                      sources:
+                        type: array
+                        items:
+                          type: string
+                          description: A digest.
+                          maxLength: 12
+                        description: What the source follows, and then what that of the values follows.
+                        maxItems: 2
+                        x-kubernetes-list-type: atomic
+                      seenAt:
+                        type: string
+                        description: A time at which the source was at this revision. It orders the revisions.
+                        format: date-time
+                        maxLength: 64
+                      renderRef:
+                        type: string
+                        description: Its render. It is absent until that begins to be applied.
+                        pattern: ^sha256:[0-9a-f]{64}$
+                        maxLength: 71
+                      state:
+                        type: string
+                        enum:
+                          - Pending
+                          - Checking
+                          - Passed
+                          - Unhealthy
+                          - Withdrawn
+                        description: Only a revision that is Passed is promoted.
+                    description: A revision that the Release has taken.
+                  description: The revision that the Release has taken, and then the last ones that have got a verdict.
+                  maxItems: 20
+                  x-kubernetes-list-type: atomic
+                nextRevision:
+                  type: object
+                  required:
+                    - revision
+                    - sources
+                    - seenAt
+                    - why
+                  properties:
+                    revision:
+                      type: string
+                      description: The revision of the source.
+                      maxLength: 1024
+                    sources:
+                      type: array
+                      items:
+                        type: string
+                        description: A digest.
+                        maxLength: 12
+                      description: What the source follows, and then what that of the values follows.
+                      maxItems: 2
+                      x-kubernetes-list-type: atomic
+                    seenAt:
+                      type: string
+                      description: A time at which the source was at this revision. It orders the revisions.
+                      format: date-time
+                      maxLength: 64
+                    why:
+                      type: string
+                      description: What it waits for.
+                      maxLength: 32768
+                  description: The head of the source, if it waits for an earlier stage or for the checks of an older revision.
+                behindSince:
+                  type: string
+                  description: When the oldest revision was seen that has not reached this stage.
+                  format: date-time
+                  maxLength: 64
+                passedSpec:
+                  type: string
+                  description: A digest of the last source, content and mutations whose render has passed.
+                  maxLength: 12
+                earlierStages:
+                  type: array
+                  items:
+                    type: string
+                    description: Namespace and name.
+                    maxLength: 317
+                  description: The Releases of syncPolicy.promoteFrom that it may read. They finish their checks for it.
+                  maxItems: 8
+                  x-kubernetes-list-type: atomic
                 commits:
                   type: array
                   items:
@@ -4685,6 +4804,15 @@ spec:
                       description: The last render that was announced as a success.
                       pattern: ^sha256:[0-9a-f]{64}$
                       maxLength: 71
+                    offered:
+                      type: array
+                      items:
+                        type: string
+                        description: The revision of the source.
+                        maxLength: 1024
+                      description: The last revisions whose approval was asked for, newest first.
+                      maxItems: 8
+                      x-kubernetes-list-type: atomic
                   description: What the receivers of spec.notifications were told.
                 health:
                   type: object

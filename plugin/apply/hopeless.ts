@@ -5,6 +5,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { failedWith, type RolloutState } from '../../client/follow/rolloutFollower.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
+import { earlierStagesOf } from '../../engine/promotion/stages.ts';
 import { clusterOf, readWaveStrategy } from '../../engine/waves/clusterWave.ts';
 import { dependenciesOf } from '../../engine/waves/dependencies.ts';
 import { failsCommand, waitsForOthers } from '../../engine/summary/reasons.ts';
@@ -45,6 +46,8 @@ function waitsFor(release: Release, other: Release): boolean {
       );
     case 'WaitingForDependency':
       return dependenciesOf(release).some(({ key }) => key === storeKey(other));
+    case 'WaitingForPromotion':
+      return earlierStagesOf(release).some(({ key }) => key === storeKey(other));
     default:
       return false;
   }

@@ -31,6 +31,12 @@ export function resourceName(value: string): string {
   throw invalid('members', value, 'use the plural name and the group, as in databases.example.com');
 }
 
+export function stageName(value: string): { namespace: string; name: string } {
+  const [, namespace, name] = /^([a-z0-9][-a-z0-9]*)\/([a-z0-9][-.a-z0-9]*)$/.exec(value) ?? [];
+  if (namespace !== undefined && name !== undefined) return { namespace, name };
+  throw invalid('promote-from', value, 'use the namespace and the name of a Release, as in staging/shop');
+}
+
 export function wholeNumber(flag: string, value = '0'): number {
   if (!/^\d{1,9}$/.test(value)) throw invalid(flag, value, 'use a whole number');
   return Number(value);

@@ -5,7 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { hasAppliedVersion, wantedFailure } from '../../api/version.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { withoutSyncWave } from '../../engine/admission/registration.ts';
-import { grantObjects, memberGrants, replacedBindings } from '../../engine/installation/grants.ts';
+import { grantObjects, replacedBindings } from '../../engine/installation/grants.ts';
 import { objectsOf } from '../../engine/installation/installation.ts';
 import { isRoot, ROOT_NAME, rootRelease } from '../../engine/installation/root.ts';
 import { defined, sameJson } from '../../engine/objects/value.ts';
@@ -25,6 +25,7 @@ import { requireNamespaces } from './namespaces.ts';
 import { applyObjects, applyThroughWebhook, resourceOf, untilObjects } from './objects.ts';
 import { ownSettingsOf } from './ownSettings.ts';
 import {
+  grantsOf,
   merged,
   type Plan,
   planOf,
@@ -276,7 +277,7 @@ async function nextPlan(
   if (given.isNamespaced)
     throw usageProblem('an installation for one namespace cannot follow Git', 'uninstall it first');
   const teams = teamsOf(call, session.namespace, given);
-  const added = merged(grantObjects(flags.grant ?? 'none', teams, given), memberGrants(flags.members, teams));
+  const added = grantsOf(call, { grant: flags.grant ?? 'none', teams, settings: given });
   await requireNamespaces(session.client, added, given.namespace);
   const kept = without(
     earlier.grants,

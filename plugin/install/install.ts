@@ -1,10 +1,11 @@
 // The commands `install` and `upgrade`. For an installation that follows Git, they continue in fromGit.ts.
 import { setMaxListeners } from 'node:events';
+import { storeKey } from '../../api/object.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { namespaceOfContext, type Session } from '../../client/session/session.ts';
 import type { Grant } from '../../api/cluster.ts';
-import { grantObjects, grantText, memberGrants, replacedBindings } from '../../engine/installation/grants.ts';
+import { grantText, replacedBindings } from '../../engine/installation/grants.ts';
 import {
   DEFAULT_INSTALL_NAMESPACE,
   type InstallSettings,
@@ -20,7 +21,7 @@ import { bring, type Change, requireVersion } from './bring.ts';
 import { findPrograms } from './deployments.ts';
 import { requireNamespaces } from './namespaces.ts';
 import { deleteInstalled } from './objects.ts';
-import { merged, planOf, refuseDowngrade, settingsOf, teamsOf, without, withPushedImage } from './plan.ts';
+import { grantsOf, planOf, refuseDowngrade, settingsOf, teamsOf, without, withPushedImage } from './plan.ts';
 import { chosenAmong, findRecords, type InstallRecord, requireAlone } from './record.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
@@ -50,10 +51,7 @@ export const install: Command = async (call) => {
   const namespace = flags.namespace ?? (await namespaceOfContext(flags, io.env));
   const settings = settingsOf(call, undefined, namespace ?? DEFAULT_INSTALL_NAMESPACE);
   const teams = teamsOf(call, namespace ?? 'default', settings);
-  const grants = merged(
-    grantObjects(flags.grant ?? 'none', teams, settings),
-    memberGrants(flags.members, teams),
-  );
+  const grants = grantsOf(call, { grant: flags.grant ?? 'none', teams, settings });
   const { parts } = planOf(settings, grants, { given: flags.controllerArgs });
   const objects = [...objectsOf(flags.shippedRules ? parts : { ...parts, healthRules: [] }), ...grants];
   // JSON has no comments.
@@ -145,7 +143,7 @@ async function installDirectly(change: Change): Promise<void> {
   io.stdout.write(`Convoy ${CLIENT_VERSION} on ${session.server}, in namespace ${given.namespace}\n`);
   requireVersion(await serverVersion(session.transport));
   const teams = teamsOf(call, session.namespace, given);
-  const grants = merged(grantObjects(grant, teams, given), memberGrants(flags.members, teams));
+  const grants = grantsOf(call, { grant, teams, settings: given });
   await requireNamespaces(client, grants, given.namespace);
   const settings = await withPushedImage(call, given, options.signal);
   const running = before && { before, found: await findPrograms(client, settings, options) };
@@ -171,8 +169,11 @@ async function endEarlierGrant(
   const where = teams.join(', ');
   const own =
     grant === 'none' ? 'those of Convoy itself' : `Releases in ${where} may ${grantText(grant, where)}`;
-  const rights =
-    flags.members.length === 0 ? own : `${own}. Fleets in ${where} may update ${flags.members.join(', ')}`;
+  const rights = [
+    own,
+    ...(flags.members.length === 0 ? [] : [`Fleets in ${where} may update ${flags.members.join(', ')}`]),
+    ...flags.promoteFrom.map((stage) => `Releases in ${where} may promote from ${storeKey(stage)}`),
+  ].join('. ');
   return removed.length === 0 ? rights : `${rights}. The earlier grant is removed: ${removed.join(', ')}`;
 }
 

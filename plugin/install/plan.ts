@@ -1,8 +1,10 @@
 // What `install` and `upgrade` are going to apply, from the flags and the installation that exists.
+import type { Grant } from '../../api/cluster.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
+import { grantObjects, memberGrants, promotionGrants } from '../../engine/installation/grants.ts';
 import {
   containerOf,
   DEFAULT_INSTALL_NAMESPACE,
@@ -110,6 +112,17 @@ export function teamsOf(
 ): string[] {
   if (flags.teams.length > 0) return flags.teams;
   return [isNamespaced ? namespace : contextNamespace];
+}
+
+/** The rights that the flags give to the Releases of these teams. */
+export function grantsOf(
+  { flags }: Invocation,
+  { grant, teams, settings }: { grant: Grant; teams: string[]; settings: InstallSettings },
+): KubeObject[] {
+  return merged(grantObjects(grant, teams, settings), [
+    ...memberGrants(flags.members, teams),
+    ...promotionGrants(flags.promoteFrom, teams),
+  ]);
 }
 
 function nameOf({ apiVersion, kind, metadata }: KubeObject): string {

@@ -44,7 +44,7 @@ export const OPERATION_VERBS: readonly Verb[] = [
     path: ['install'],
     summary: 'Install Convoy in the cluster, and wait until it works',
     flags: [
-      ...['namespace', 'namespaced', 'grant', 'team', 'members'],
+      ...['namespace', 'namespaced', 'grant', 'team', 'members', 'promote-from'],
       ...INSTALL_FLAGS,
       ...['from-git', 'path', 'branch', 'git-login'],
       ...['dry-run', 'no-shipped-rules', 'output', 'local'],
@@ -59,6 +59,7 @@ export const OPERATION_VERBS: readonly Verb[] = [
     },
     examples: [
       ['install --grant edit', 'Releases in the current namespace may write its usual objects'],
+      ['install --team production --promote-from staging/shop', 'Let production read its earlier stage'],
       ['install --push registry.example/tools/convoy', 'Upload the image first'],
       ['install --namespaced -n shop --grant edit', 'Manage only the namespace shop'],
       ['install --from-git https://git.example/fleet.git --path clusters/prod', 'Follow a folder in Git'],

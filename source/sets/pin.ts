@@ -1,9 +1,10 @@
 import type { Release, Source } from '../../api/release.ts';
-import { omit } from '../../engine/objects/value.ts';
 import type { Generated } from '../../engine/sets/expand.ts';
 import { withDigest } from '../../engine/revisions/revision.ts';
 import type { Latest } from '../../engine/sets/situation.ts';
 import type { Fetched } from '../../engine/source/fetched.ts';
+import { atRevision, isMoving } from '../../engine/source/place.ts';
+import { nameIn } from '../../engine/source/revisions.ts';
 import type { Reads } from '../survey/reads.ts';
 import { SET_ORIGIN } from '../../api/annotations.ts';
 
@@ -87,39 +88,13 @@ function placeIn(content: NonNullable<Release['spec']['content']>): NonNullable<
   };
 }
 
-function isMoving({ git, oci, chart }: Source): boolean {
-  return (
-    (git !== undefined && git.commit === undefined) ||
-    (oci !== undefined && oci.digest === undefined) ||
-    chart?.semver !== undefined
-  );
-}
-
 /** @param revision such as `main@sha1:…`, `1.4.2@sha256:…` */
-function pinOf({ git, oci, chart }: Source, revision: string): Pin {
-  const at = revision.lastIndexOf('@');
-  const [name, digest] = [revision.slice(0, Math.max(0, at)), revision.slice(at + 1)];
-  if (git !== undefined) {
-    const commit = digest.slice(digest.indexOf(':') + 1);
-    return {
-      source: { git: { ...omit(git, 'branch', 'tag', 'semver'), commit } },
-      origin: commit.slice(0, 7),
-      content: { id: commit },
-    };
-  }
-  if (oci !== undefined)
-    return {
-      source: { oci: { ...omit(oci, 'tag', 'semver'), digest } },
-      origin: name,
-      content: { id: digest },
-    };
-  // Tags have `_` for the `+` of a version.
-  const version = name.replace('_', '+');
-  return {
-    source: chart === undefined ? {} : { chart: { ...omit(chart, 'semver'), version } },
-    origin: version,
-    content: { id: version },
-  };
+function pinOf(moving: Source, revision: string): Pin {
+  const source = atRevision(moving, revision);
+  const { git, oci, chart } = source;
+  const id = git?.commit ?? oci?.digest ?? chart?.version ?? '';
+  if (git !== undefined) return { source, origin: id.slice(0, 7), content: { id } };
+  return { source, origin: oci === undefined ? id : nameIn(revision), content: { id } };
 }
 
 function withSources(spec: Release['spec'], own: Pin | undefined, values: Pin | undefined): Release['spec'] {

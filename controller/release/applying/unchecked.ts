@@ -4,6 +4,7 @@
 // which depends on `db`, waits until `db` has been reconciled once.
 import type { SyncStrategy } from '../../../api/annotations.ts';
 import { storeKey } from '../../../api/object.ts';
+import { earlierStagesOf } from '../../../engine/promotion/stages.ts';
 import { readWaveStrategy } from '../../../engine/waves/clusterWave.ts';
 import { dependenciesOf } from '../../../engine/waves/dependencies.ts';
 import { ReconcileError } from '../../base/reconcileError.ts';
@@ -14,7 +15,7 @@ import type { ReleaseRun } from '../../run/run.ts';
 interface Unchecked {
   key: string;
   staleReason: StaleReason;
-  reason: 'WaitingForDependency' | 'WaitingForClusterWave';
+  reason: 'WaitingForDependency' | 'WaitingForPromotion' | 'WaitingForClusterWave';
 }
 
 const SINCE: Readonly<Record<StaleReason, string>> = {
@@ -38,6 +39,7 @@ export function uncheckedBefore({ services, release }: ReleaseRun): Unchecked | 
   return [
     ...clusterWaves.below(release).flatMap((key) => ifStale(key, place.strategy, 'WaitingForClusterWave')),
     ...dependenciesOf(release).flatMap(({ key, strategy }) => ifStale(key, strategy, 'WaitingForDependency')),
+    ...earlierStagesOf(release).flatMap(({ key }) => ifStale(key, 'waitForHealthy', 'WaitingForPromotion')),
   ].at(-1);
 }
 

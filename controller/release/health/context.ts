@@ -12,6 +12,7 @@ export interface RolloutContext {
   /** The attempt that this reconcile continues, or has opened for the request. */
   attempt: Attempt | undefined;
   inputs: StatusPatch['inputs'];
+  choice: StatusPatch['choice'];
   jobs: readonly JobRecord[];
   hooks: LifecycleHooks;
   /** Writes the status in the middle of the reconcile, with what was found up to the rollout and with this patch. */

@@ -5,10 +5,14 @@
 import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
+import { isUnpinned } from '../../../api/version.ts';
+import { fetchChosen, HEAD_PARTS } from './chosen.ts';
+import type { Choice } from '../../../engine/promotion/choose.ts';
 import type { Fetched, SourceError } from '../../../engine/source/fetched.ts';
-import { type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipeline/fetch.ts';
+import type { Fetcher, WholeSource } from '../../../source/pipeline/fetch.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { intervalMs } from '../outcome/result.ts';
+import type { RemoteContent } from '../../../source/remote/remote.ts';
 import { fetchKeys } from '../../../source/sops/keys.ts';
 import { isNamedUnderWay } from '../../../engine/status/syncRequests.ts';
 
@@ -18,6 +22,8 @@ const APPROVED_MS = 60 * 60_000;
 /** What a Release is rendered from. */
 export interface ReadSource {
   content: WholeSource;
+  /** Why it is this revision; undefined if the source has no revisions of its own. */
+  choice: Choice | undefined;
   /** Why a newer revision cannot be fetched. */
   problem: SourceError | undefined;
   /** `verify` has refused a newer revision. */
@@ -44,25 +50,39 @@ export async function readSource(
     release: key,
     namespace,
     maxAgeMs,
-    request: fetches ? request?.id : undefined,
+    request: fetches ? (request?.id ?? unpinRequestOf(release)) : undefined,
   };
   const parts = new Set<string>();
+  const downloaded = new Map<string, RemoteContent>();
+  let headAgeMs = Infinity;
   let problem: SourceError | undefined;
   let refusal: SourceError | undefined;
   const fetcher: Fetcher = {
     ...stepsFor(run, release),
     download: async (remote, part, lacks) => {
+      // A second look at the head could find another revision than the one that was chosen.
+      const known = lacks === undefined ? downloaded.get(remote.id) : undefined;
+      if (known !== undefined) return known;
       parts.add(part);
       const read = await remoteSources.read(remote, { ...reader, part, lacks }, signal);
       problem ??= read.problem;
       if (read.isSuperseded === true) refusal ??= read.problem;
+      if (HEAD_PARTS.includes(part)) headAgeMs = Math.min(headAgeMs, read.ageMs);
+      downloaded.set(remote.id, read.content);
       return read.content;
     },
   };
   const recorded = request?.rerender === true ? [] : (release.status?.chart?.dependencies ?? []);
-  const content = await fetchWhole(release, fetcher, { recorded, onOwn });
+  // A Flux source is watched, and so has no age.
+  const askedAt = (): Date => new Date(services.now().getTime() - (headAgeMs === Infinity ? 0 : headAgeMs));
+  const { content, choice } = await fetchChosen(run, request, { fetcher, askedAt, recorded, onOwn });
   remoteSources.forget(key, parts);
-  return { content, problem: refusal ?? problem, isNewestRefused: refusal !== undefined };
+  return { content, choice, problem: refusal ?? problem, isNewestRefused: refusal !== undefined };
+}
+
+/** An unpin follows the push of a fix, so it asks the servers again, as a sync request does. */
+function unpinRequestOf(release: Release): string | undefined {
+  return isUnpinned(release) ? `unpin ${release.metadata.generation}` : undefined;
 }
 
 export function stepsFor({ services, signal }: ReleaseRun, release: Release): Omit<Fetcher, 'download'> {

@@ -4,6 +4,7 @@
 // controller has fetched it. The request is refused, so that nobody deploys a commit that they have not seen.
 import type { SyncRequest } from '../../../api/syncRequest.ts';
 import { withoutControls } from '../../../api/text.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 import { commitFactsOf, commitText, namesRevision } from '../../../engine/source/revisions.ts';
 import type { Refusal } from '../../../engine/status/syncRequests.ts';
 import { toReconcileError } from '../../base/toReconcileError.ts';
@@ -28,13 +29,19 @@ export async function readRevision(
   // The name of a branch would approve whatever it has.
   const isBranch = (revision: string): boolean =>
     followsBranch && asked.split(',').some((word) => revision.startsWith(`${word}@`));
-  const isAsked = ({ content: { revision } }: ReadSource): boolean =>
-    namesRevision(asked, revision) && !isBranch(revision);
+  const isNamed = (revision: string): boolean => namesRevision(asked, revision) && !isBranch(revision);
+  // In automatic mode, the Release takes a waiting head by itself when that may start.
+  const isAsked = ({ content, choice }: ReadSource): boolean =>
+    isNamed(content.revision) || (choice?.next !== undefined && isNamed(choice.next.revision));
   try {
     const last = request.fetch === true ? undefined : await read(false);
     const source = last !== undefined && isAsked(last) ? last : await read(true);
     if (isAsked(source)) return source;
     const { revision, commitNotes = [] } = source.content;
+    if (policyOf(run.release).promoteFrom.length > 0 && !isBranch(revision))
+      return {
+        why: 'it is not the head of the source, and has not passed the earlier stages, or a later revision runs',
+      };
     const commit = commitText(commitFactsOf({ commitNotes }, revision));
     const why = `${isBranch(revision) ? 'a branch is no revision, and ' : ''}the source is at ${revision}${commit === undefined ? '' : `, ${withoutControls(commit)}`}`;
     return { why, sourceAt: revision };

@@ -63,6 +63,11 @@ async function recordIfPassed(
   // A version that only waits for a user to delete OnDelete pods counts too. That can take weeks, and a rollback must not skip them all.
   if (health === undefined || !hasDoneItsPart(health)) return;
   const healthy = { renderRef: version.rendered.renderRef, revision: version.revision };
-  const patch: StatusPatch = { healthy, hasPods: workloadsOf(version.plan).length > 0, ready: 'unchanged' };
+  const patch: StatusPatch = {
+    health,
+    healthy,
+    hasPods: workloadsOf(version.plan).length > 0,
+    ready: 'unchanged',
+  };
   await run.stored.write(statusOf(run.stored.release, patch, run.services.now()));
 }

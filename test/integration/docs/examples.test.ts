@@ -97,7 +97,7 @@ test('Staging before production', async ({ task }) => {
     (name) => [`overlays/${name}/a.yaml`, configMapYaml(name)] as const,
   );
   await apply(task.name, await inGit(Object.fromEntries(files)));
-  await releases.ready('WaitingForDependency', 'shop');
+  await releases.ready('WaitingForPromotion', 'shop');
   await releases.ready('Applied', 'shop');
   expect((await releases.listed()).sort()).toEqual(['production', 'staging']);
 });

@@ -11,7 +11,8 @@ import {
   releasesPath,
   waitForReady,
 } from '../../support/releases.ts';
-import { useController } from '../../support/useController.ts';
+import { FileServer } from '../../sources/fileServer.ts';
+import { useOwnController } from '../../support/useController.ts';
 import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { expectRecorded } from './recorded.ts';
@@ -21,7 +22,7 @@ import { chartArchive, hookObject } from '../../sources/chart.ts';
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
 const convoy = useConvoy(cluster);
-useController(cluster);
+useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources']);
 
 const at = (name = 'shop') => ({ namespace: namespace(), name });
 const core = (path: string) => `/api/v1/namespaces/${namespace()}/${path}`;
@@ -209,6 +210,14 @@ const CAUSES: Readonly<Record<ProblemReason, () => Promise<unknown>>> = {
     await create(sourceOf(deploymentIn({ wave: 0 }, 'postgres', { fail: 'unready' })), {}, 'database');
     await waitForReady(cluster.api, at('database'), 'Progressing');
     await create(SETTINGS, { syncPolicy: { dependsOn: [{ name: 'database' }] } });
+  },
+  WaitingForPromotion: async () => {
+    const server = await FileServer.start();
+    server.files.set('/shop.yaml', sourceOf(payment({ fail: 'unready' })));
+    const source = { http: { url: `${server.url}/shop.yaml` } };
+    await create('', { source }, 'staging');
+    await waitForReady(cluster.api, at('staging'), 'Progressing');
+    await create('', { source, syncPolicy: { promoteFrom: [{ name: 'staging' }] } });
   },
   WaitingForHook: () => create(SETTINGS, { lifecycleHooks: { preSync: [{ name: 'migrate', job: SLOW }] } }),
   WaitingForStage: () =>

@@ -32,6 +32,7 @@ function argumentsIn(text: string): string[] {
 const SAMPLES = new Map([
   ['--wave', '1'],
   ['--members', 'pods'],
+  ['--promote-from', 'staging/shop'],
 ]);
 
 /** Says what the plugin says about these arguments. A command can be named without its NAME. */

@@ -63,6 +63,12 @@ const CASES: readonly [string, string, Record<string, string>, Record<string, 0 
     { '2m': 0, '6m': 0 },
   ],
   [
+    'warns of a revision that has not reached a stage for a day',
+    'ConvoyPromotionStuck',
+    { 'convoy_revision_wait_seconds{namespace="shop", release="web", pod="a"}': '86100+60x10 stale' },
+    { '2m': 0, '8m': 1, '14m': 0 },
+  ],
+  [
     'warns of a rollback',
     'ConvoyReleaseRolledBack',
     { [notReady('RolledBack', 'RolledBack')]: '1x5 stale' },

@@ -14,7 +14,7 @@ describe('completion', () => {
     [['re'], ['release', 'render', ':4']],
     [
       ['release', 'st'],
-      ['status', ':4'],
+      ['status', 'stages', ':4'],
     ],
     [
       ['rel', 'un'],

@@ -22,6 +22,7 @@ WaitingForWaveHealth   running      running      progressing  Pending      -    
 WaitingForStage        running      running      progressing  Pending      -            warn
 WaitingForClusterWave  running      running      progressing  Pending      -            warn
 WaitingForDependency   running      running      progressing  Pending      -            warn
+WaitingForPromotion    running      running      progressing  Pending      -            warn
 WaitingForSync         running      running      progressing  Pending      -            warn
 WaitingForHook         running      running      progressing  Pending      -            warn
 ClusterWaveFailed      failed       failed       failed       Failed       -            bad

@@ -54,6 +54,7 @@ async function answerTo(asked: ReviewedRequest, grants: readonly string[] | unde
   const decision = await validate(asked, {
     releases: {
       list: () => [],
+      earlierStagesOf: () => [],
       onCluster: (namespace) => [{ ...objectOf('Release'), metadata: { namespace, name: 'merger' } }],
     },
     fleets: {

@@ -36,3 +36,33 @@ test.each([
 ])('With renders in a registry, a Release %s', async (_, spec, warnings) => {
   expect(await answerTo(spec, { areRendersOutside: true })).toEqual({ allowed: true, warnings });
 });
+
+const chain: Record<string, string[]> = { 'apps/production': ['qa/staging'], 'qa/staging': ['apps/web'] };
+const CYCLE = 'would promote from each other: apps/web → apps/production → qa/staging → apps/web';
+
+test.each([
+  ['a cycle', { name: 'production' }, {}, ['apps', 'qa'], CYCLE],
+  ['a cycle through a namespace that the user may not read', { name: 'production' }, {}, ['apps'], undefined],
+  ['a stage that does not exist yet', { name: 'dev' }, {}, ['apps', 'qa'], undefined],
+  ['the Release itself', { name: 'web' }, {}, [], 'the Release names itself'],
+  [
+    'a source without revisions',
+    { name: 'dev' },
+    { source: { configMap: { name: 'files' } } },
+    [],
+    'the source has no revisions',
+  ],
+])('promoteFrom with %s', async (_, stage, spec, readable, problem) => {
+  const answer = await answerTo(
+    { syncPolicy: { promoteFrom: [stage] }, ...spec },
+    {
+      releases: { earlierStagesOf: (key: string) => chain[key] ?? [] },
+      access: {
+        mayRead: (_request: unknown, { namespace }: { namespace: string }) =>
+          Promise.resolve((readable as string[]).includes(namespace)),
+      },
+    },
+  );
+  expect(answer.allowed).toBe(problem === undefined);
+  expect(JSON.stringify(answer)).toContain(problem ?? 'allowed');
+});

@@ -1,0 +1,110 @@
+// Judges a week of promotions by what ran where, and by what people did. It reads no status.
+import { POD_START, type SimulatedStage, type Version } from './stage.ts';
+
+export type Rule = 'untested' | 'stepBack' | 'withdrawn' | 'starved';
+
+export class Violation extends Error {
+  readonly rule: Rule;
+
+  constructor(rule: Rule, message: string) {
+    super(`${rule}: ${message}`);
+    this.rule = rule;
+  }
+}
+
+interface Track {
+  /** The versions that the stage has run since its last restore, with whether each try has passed. */
+  tries: { version: Version; hasPassed: boolean }[];
+  passed: Set<Version>;
+  withdrawn: Set<Version>;
+  /** The first position in the history of the branch that can be what the stage runs. */
+  position: number;
+}
+
+export class Judge {
+  /** The version of each head that the branch has had. */
+  readonly #heads: { version: Version; at: number }[] = [];
+  readonly #tracks = new Map<SimulatedStage, Track>();
+
+  pushed(version: Version, at: number): void {
+    this.#heads.push({ version, at });
+  }
+
+  /** Call it before each reconcile, so that a version that has been healthy for long enough counts. */
+  observe(stage: SimulatedStage, now: number): void {
+    const { runs } = stage;
+    const track = this.#trackOf(stage);
+    const current = track.tries.at(-1);
+    if (runs === undefined || runs.version.isBad || now < runs.since + POD_START + stage.soak) return;
+    track.passed.add(runs.version);
+    if (current?.hasPassed === false) current.hasPassed = true;
+    // A person or a new commit has made the stage run a withdrawn version again, and it has passed.
+    if (!stage.isPinned && runs.since >= this.#withdrawnAt(stage, runs.version))
+      track.withdrawn.delete(runs.version);
+  }
+
+  started(stage: SimulatedStage, version: Version): void {
+    const track = this.#trackOf(stage);
+    track.tries.push({ version, hasPassed: false });
+    if (stage.isPinned) return;
+    const what = `${stage.name} has started ${version.name}`;
+    for (const earlier of stagesBefore(stage)) {
+      const { passed, withdrawn } = this.#trackOf(earlier);
+      if (!passed.has(version))
+        throw new Violation('untested', `${what}, which has not passed ${earlier.name}`);
+      if (withdrawn.has(version))
+        throw new Violation('withdrawn', `${what}, which was withdrawn in ${earlier.name}`);
+    }
+    const position = this.#heads.findIndex(
+      (head, index) => index >= track.position && head.version === version,
+    );
+    if (position < 0)
+      throw new Violation('stepBack', `${what}, which the branch has not had since its last version`);
+    track.position = position;
+  }
+
+  /** A person has gone back to this version, or the stage has rendered a commit that does. */
+  returnedTo(stage: SimulatedStage, version: Version, now: number): void {
+    const { tries, withdrawn } = this.#trackOf(stage);
+    const index = tries.findLastIndex((one) => one.version === version);
+    if (index < 0 || tries[index]?.hasPassed !== true) return;
+    for (const later of tries.slice(index + 1)) {
+      withdrawn.add(later.version);
+      this.#withdrawals.set(`${stage.name} ${later.version.name}`, now + 1);
+    }
+  }
+
+  /** A backup has no list of revisions. */
+  restored(stage: SimulatedStage): void {
+    this.#trackOf(stage).tries = [];
+  }
+
+  /** @param limit how long a commit may take to reach the stage, itself or as part of a later one */
+  requireProgress(stage: SimulatedStage, now: number, limit: number): void {
+    const next = this.#heads[this.#trackOf(stage).position + 1];
+    if (next !== undefined && now - next.at > limit)
+      throw new Violation(
+        'starved',
+        `${stage.name} has got nothing from ${next.version.name} on for ${limit}s`,
+      );
+  }
+
+  readonly #withdrawals = new Map<string, number>();
+
+  #withdrawnAt(stage: SimulatedStage, version: Version): number {
+    return this.#withdrawals.get(`${stage.name} ${version.name}`) ?? 0;
+  }
+
+  #trackOf(stage: SimulatedStage): Track {
+    return this.#tracks.getOrInsertComputed(stage, () => ({
+      tries: [],
+      passed: new Set(),
+      withdrawn: new Set(),
+      position: 0,
+    }));
+  }
+}
+
+function stagesBefore({ earlier }: SimulatedStage): SimulatedStage[] {
+  return earlier.flatMap((stage) => [stage, ...stagesBefore(stage)]);
+}
