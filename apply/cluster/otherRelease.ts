@@ -1,7 +1,8 @@
 // Reads a Release that another one names, for the controller and for `release stages`.
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
-import type { PromotionStage, StageRef } from '../../engine/promotion/stages.ts';
+import type { StageRef } from '../../engine/promotion/stageRefs.ts';
+import type { PromotionStage } from '../../engine/promotion/stages.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';

@@ -3,9 +3,10 @@
 // Example: the request applies v2, and a new commit makes v3 before v2 is healthy. The command fails, since v2 is superseded.
 import { SYNC } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
+import { isHealthOff } from '../../api/command.ts';
 import { parseSyncRequest } from '../../api/syncRequest.ts';
 import { endedAs, supersededBy } from '../../api/syncResult.ts';
-import { wantedVersion } from '../../api/version.ts';
+import { strandedVersion, wantedVersion } from '../../api/version.ts';
 import { FoundRevision } from './foundRevision.ts';
 import { failedDeleteHook } from '../../engine/hooks/chartHook.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
@@ -14,6 +15,8 @@ import { readinessOf } from '../state/readiness.ts';
 import { type RequestState, TrackedRequest } from './request.ts';
 import { failureIn, isDoneWithoutHealth, type Progress, QUEUED, RUNNING } from './verdict.ts';
 import { deleteFailureText } from '../../engine/hooks/texts.ts';
+import { hasStrandedFailure } from '../../engine/status/stranded.ts';
+import { isQueued } from '../../engine/summary/reasons.ts';
 
 export type SyncState = Progress | { phase: 'failed'; why: string };
 
@@ -94,14 +97,26 @@ function ofFoundRevision(
   // In manual mode, no later revision starts without another request, so the end of this one is final.
   const { isManual, promoteFrom } = policyOf(release);
   const hasEnded = result !== undefined && !isApplied(result);
-  const outlastsRequest = isManual ? found.hasWaited && !hasEnded : found.hasWaited || promoteFrom.length > 0;
+  const isStage = found.hasWaited || promoteFrom.length > 0;
+  const outlastsRequest = isManual ? isStage && !hasEnded : isStage;
   if (!outlastsRequest) return undefined;
 
-  const why =
-    pinned(release) ?? (arrival === 'Behind' ? undefined : (failureIn(release) ?? failedRollout(release)));
+  const why = pinned(release) ?? (arrival === 'Behind' ? undefined : failureOfTaken(release));
   if (why !== undefined) return failed(why);
-  const isReady = readinessOf(release).status === 'True' || isDoneWithoutHealth(release);
+  const needsNoHealth = isHealthOff(release) || release.status?.awaitsUser === true;
+  const offersNext = release.status?.attempt?.request === undefined && isQueued(readinessOf(release).reason);
+  const isReady =
+    readinessOf(release).status === 'True' ||
+    isDoneWithoutHealth(release) ||
+    (isManual && offersNext && needsNoHealth);
   return arrival === 'Begun' && isReady ? { phase: 'done' } : RUNNING;
+}
+
+/** In manual mode, a newer revision is offered while the approved one has yet to pass. That one is then stranded. */
+function failureOfTaken(release: Release): string | undefined {
+  const isOfApproved = policyOf(release).isManual && hasStrandedFailure(release);
+  if (isOfApproved) return endedAs('RolloutFailed', strandedVersion(release.status)?.message ?? '');
+  return failureIn(release) ?? failedRollout(release);
 }
 
 function askedRevision({ metadata }: Release, id: string): string | undefined {

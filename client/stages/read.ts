@@ -6,7 +6,8 @@ import { readOtherRelease } from '../../apply/cluster/otherRelease.ts';
 import { type Following, type NextChange, withMirrors } from '../session/follow.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
-import { earlierStagesOf, type PromotionStage, type StageRef } from '../../engine/promotion/stages.ts';
+import { earlierStagesOf, type StageRef } from '../../engine/promotion/stageRefs.ts';
+import type { PromotionStage } from '../../engine/promotion/stages.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 

@@ -1,14 +1,17 @@
 // Says which stage runs which revision, and what waits for what. It is what `release stages -o json` prints.
 import { storeKey } from '../../api/object.ts';
 import type { Release, RevisionEntry } from '../../api/release.ts';
-import { appliedVersion } from '../../api/version.ts';
+import { appliedVersion, phaseOf } from '../../api/version.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { waitingRevisionOf } from '../state/waitingRevision.ts';
 import { defined } from '../../engine/objects/value.ts';
-import { hasReachedCluster, runningRevision, type SeenRevision } from '../../engine/promotion/seen.ts';
+import { runningRevision, type SeenRevision } from '../../engine/promotion/seen.ts';
 import { entryThatTested, type PromotionStage } from '../../engine/promotion/stages.ts';
 import { type CommitFacts, commitFactsOf, revisionWord } from '../../engine/source/revisions.ts';
 import { syncCommand } from '../../engine/summary/remedies.ts';
+
+/** The status has Pending also for a revision that has not begun, and for one whose rollout has failed. */
+export type ShownState = RevisionEntry['state'] | 'Waiting' | 'Failed';
 
 export interface StagesReport {
   /** Each one comes after those that it promotes from. */
@@ -24,7 +27,7 @@ export interface StageRow {
   problem?: 'missing' | 'unreadable';
   /** The revision whose objects are applied, and its state in this stage. */
   runs?: string;
-  state?: RevisionEntry['state'];
+  state?: ShownState;
   /** The reason of the condition Ready. */
   reason?: string;
   /** The revision that is to start next, and why it has not. */
@@ -39,8 +42,8 @@ export interface StageRow {
 export interface RevisionRow extends Partial<CommitFacts> {
   revision: string;
   seenAt: string;
-  /** By stage. `Waiting` stands for a revision that has not begun there. */
-  states: Record<string, RevisionEntry['state'] | 'Waiting'>;
+  /** By stage. */
+  states: Record<string, ShownState>;
 }
 
 export function stagesReport(stages: readonly PromotionStage[]): StagesReport {
@@ -60,7 +63,7 @@ function stageRow({ key, release }: PromotionStage): StageRow {
   return defined({
     stage: key,
     runs: running?.revision ?? appliedVersion(status)?.revision,
-    state: running?.state,
+    state: running && shownState(running, release),
     reason: readinessOf(release).reason,
     next: waiting?.revision,
     waitsFor: waiting?.why,
@@ -84,12 +87,10 @@ function revisionsAmong(releases: readonly Release[]): SeenRevision[] {
 
 function revisionRow(seen: SeenRevision, releases: readonly Release[]): RevisionRow {
   const { revision, seenAt } = seen;
-  const states = releases.flatMap((release): [string, RevisionRow['states'][string]][] => {
+  const states = releases.flatMap((release): [string, ShownState][] => {
     const entry = entryThatTested(seen, release);
     if (entry === undefined) return [];
-    return [
-      [storeKey(release), hasReachedCluster(entry) || entry.state === 'Withdrawn' ? entry.state : 'Waiting'],
-    ];
+    return [[storeKey(release), shownState(entry, release)]];
   });
   const commitNotes = releases.flatMap(({ status }) => status?.commitNotes ?? []);
   return {
@@ -98,4 +99,10 @@ function revisionRow(seen: SeenRevision, releases: readonly Release[]): Revision
     ...commitFactsOf({ commitNotes }, revision),
     states: Object.fromEntries(states),
   };
+}
+
+function shownState({ state, renderRef }: RevisionEntry, release: Release): ShownState {
+  if (state !== 'Pending') return state;
+  if (renderRef === undefined) return 'Waiting';
+  return ['Failed', 'RollingBack', 'RolledBack'].includes(phaseOf(release, renderRef)) ? 'Failed' : 'Pending';
 }

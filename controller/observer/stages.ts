@@ -7,7 +7,8 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { readOtherRelease } from '../../apply/cluster/otherRelease.ts';
 import { Uses } from '../base/uses.ts';
-import { earlierStagesOf, type PromotionStage, type StageRef } from '../../engine/promotion/stages.ts';
+import { earlierStagesOf, type StageRef } from '../../engine/promotion/stageRefs.ts';
+import type { PromotionStage } from '../../engine/promotion/stages.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 

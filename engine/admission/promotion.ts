@@ -2,7 +2,7 @@
 //
 // Example: production promotes from staging. A user now lets staging promote from production, which is rejected as a cycle.
 import type { Release } from '../../api/release.ts';
-import { earlierStagesOf } from '../promotion/stages.ts';
+import { earlierStagesOf } from '../promotion/stageRefs.ts';
 import { hasOwnRevisions } from '../source/place.ts';
 
 const FIELD = 'spec.syncPolicy.promoteFrom';

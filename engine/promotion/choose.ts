@@ -8,11 +8,10 @@ import { hasAppliedVersion, hasRolloutFailed, isUnpinned, wantedFailure } from '
 import { policyOf } from '../objects/policy.ts';
 import {
   canFetch,
-  hasReachedCluster,
   hasSameSources,
   isAtLeast,
   isSame,
-  lacksVerdict,
+  lastBegunRevision,
   runningRevision,
   seenOf,
   type SeenRevision,
@@ -24,6 +23,7 @@ import {
   holdOf,
   holdOfSpec,
   holdText,
+  isWithdrawnIn,
   revisionsIn,
   type PromotionStage,
 } from './stages.ts';
@@ -94,9 +94,26 @@ function newestAllowed(release: Release, situation: Situation): SeenRevision {
   if (!isOfSourcesNow(release, current, head)) return head;
 
   const takesOnlyHead = isRequested || isUnpinned(release) || !allFollowSourceOf(head, stages);
-  if (!takesOnlyHead) return passed.find(({ seenAt }) => seenAt >= current.seenAt) ?? current;
+  const oldest = oldestAllowed(release, current, stages);
+  if (!takesOnlyHead) return passed.find(({ seenAt }) => seenAt >= oldest.seenAt) ?? oldest;
   // An earlier stage may have asked the server later than this Release.
   return head.seenAt < current.seenAt ? current : headAsStored;
+}
+
+/** A taken revision that has not begun gives way to an older one if it stops counting, unless a person has asked for it. */
+function oldestAllowed(
+  { spec, status }: Release,
+  current: RevisionEntry,
+  stages: readonly PromotionStage[],
+): SeenRevision {
+  const running = runningRevision(status);
+  const isApproved =
+    status?.attempt?.request !== undefined && policyOf({ spec }).isManual && !isWithdrawnIn(stages, current);
+  // If a later version than the running one has begun and failed, going back to either would be a new try.
+  const canGiveWay =
+    running !== undefined && running === lastBegunRevision(status) && hasSameSources(running, current);
+  const isStillServed = canGiveWay && canFetch(spec, running, current);
+  return isStillServed && current.isAfterPin !== true && !isApproved ? running : current;
 }
 
 /** The taken revision, if a newer one has to wait for its verdict. */
@@ -110,21 +127,18 @@ function keptForVerdict(release: Release, situation: Situation): RevisionEntry |
 
   const finishesApproval = policyOf(release).isManual && (hasLaterStage || stages.length > 0);
   const isKept = finishesApproval
-    ? isApprovedAndOpen(release, current)
+    ? isApplyingApproval(release)
     : hasLaterStage && current.state === 'Checking';
   return isKept ? current : undefined;
 }
 
-/** In manual mode, a newer revision is offered only when the approved one has passed or failed. It would end the request halfway. */
-function isApprovedAndOpen({ status = {} }: Release, current: RevisionEntry): boolean {
-  const isUnderWay =
-    status.attempt?.request !== undefined || (hasReachedCluster(current) && lacksVerdict(current));
+/** In manual mode, a newer revision is offered only when the approved one is applied or has failed. It would end the request halfway. */
+function isApplyingApproval({ status = {} }: Release): boolean {
   const hasFailed =
     wantedFailure(status) !== undefined ||
     hasRolloutFailed(status.rollout) ||
     (status.health?.degraded ?? 0) > 0;
-  // OnDelete pods may wait for weeks.
-  return isUnderWay && !hasFailed && status.awaitsUser !== true;
+  return status.attempt?.request !== undefined && !hasFailed;
 }
 
 function isApproval(release: Release, request: SyncRequest | undefined): boolean {
@@ -159,9 +173,9 @@ function holdOfStart(
   wanted: SeenRevision,
   stages: readonly PromotionStage[],
 ): Hold | undefined {
-  const current = takenRevision(release.status);
-  const hasBegunHere = current !== undefined && isSame(current, wanted) && hasReachedCluster(current);
-  return hasBegunHere && !isUnpinned(release) ? undefined : holdOf(wanted, stages);
+  const begun = lastBegunRevision(release.status);
+  const isAfterPin = isUnpinned(release) || takenRevision(release.status)?.isAfterPin === true;
+  return begun !== undefined && isSame(begun, wanted) && !isAfterPin ? undefined : holdOf(wanted, stages);
 }
 
 function waitingHead(

@@ -57,6 +57,11 @@ export function hasReachedCluster({ renderRef }: RevisionEntry): boolean {
   return renderRef !== undefined;
 }
 
+/** The newest revision that has begun, whatever has become of it. */
+export function lastBegunRevision(status: ReleaseStatus | undefined): RevisionEntry | undefined {
+  return status?.revisions?.find(hasReachedCluster);
+}
+
 /** The newest revision whose render is the applied one. */
 export function runningRevision(status: ReleaseStatus | undefined): RevisionEntry | undefined {
   return status?.revisions?.find(

@@ -5,30 +5,13 @@
 import { hash } from 'node:crypto';
 import type { Release, ReleaseSpec, RevisionEntry } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
-import { policyOf } from '../objects/policy.ts';
 import { type SeenRevision, takenRevision } from './seen.ts';
 import { digestIn, partsOf, withValuesRevision } from '../source/revisions.ts';
-
-/** An entry of `syncPolicy.promoteFrom`, with its default. */
-export interface StageRef {
-  namespace: string;
-  name: string;
-  /** `namespace/name` */
-  key: string;
-}
 
 /** An earlier stage as it was read. `unreadable` does not tell whether the Release exists. */
 export interface PromotionStage {
   key: string;
   release: Release | 'missing' | 'unreadable';
-}
-
-export function earlierStagesOf({ metadata, spec }: Pick<Release, 'metadata' | 'spec'>): StageRef[] {
-  return policyOf({ spec }).promoteFrom.map(({ namespace = metadata.namespace ?? '', name }) => ({
-    namespace,
-    name,
-    key: `${namespace}/${name}`,
-  }));
 }
 
 /** Why an earlier stage keeps a render from starting. */
@@ -136,10 +119,12 @@ export function specDigest({ source, content, mutations }: ReleaseSpec): string 
   return hash('sha256', canonicalJson([source, content ?? {}, mutations ?? []])).slice(0, 12);
 }
 
+export function hasUntestedSpec(release: PromotionStage['release']): boolean {
+  return typeof release === 'object' && release.status?.passedSpec !== specDigest(release.spec);
+}
+
 /** If the specs of a Release and of an earlier stage have both changed, the earlier stage goes first. */
 export function holdOfSpec(release: Release, stages: readonly PromotionStage[]): Hold | undefined {
-  const isUntested = (one: PromotionStage['release']): boolean =>
-    typeof one === 'object' && one.status?.passedSpec !== specDigest(one.spec);
-  const stage = stages.find((one) => isUntested(one.release) && isUntested(release));
+  const stage = stages.find((one) => hasUntestedSpec(one.release) && hasUntestedSpec(release));
   return stage && { stage: stage.key, cause: 'UntestedSpec' };
 }

@@ -8,28 +8,36 @@ import { hasVersionPassed } from '../../api/version.ts';
 import { hasReachedCluster, lacksVerdict } from './seen.ts';
 
 /** A render, with the input of its chart if it has one. */
-export interface Version {
-  renderRef: string;
-  chartInput: string | undefined;
+export type Version = Pick<RevisionEntry, 'renderRef' | 'chartInput'>;
+
+/** The same input can give a chart another render, since its revision counts up, and an upgrade has other hooks than an install. */
+export function isSameVersion(one: Version, other: Version): boolean {
+  const [own, theirs] = [one, other].map(({ chartInput, renderRef }) => chartInput ?? renderRef);
+  return own !== undefined && own === theirs;
 }
 
 /** The revisions that were taken after the pinned render. A render that the list does not know is older than all of them. */
-export function takenAfterPin(entries: readonly RevisionEntry[], pinned: string): RevisionEntry[] {
-  const index = entries.findIndex(({ renderRef }) => renderRef === pinned);
+export function takenAfterPin(
+  entries: readonly RevisionEntry[],
+  pinned: { renderRef: string; revision: string },
+): RevisionEntry[] {
+  const byRender = entries.findIndex(({ renderRef }) => renderRef === pinned.renderRef);
+  // After a change of the spec, an entry names only the later render of its revision.
+  const index = byRender >= 0 ? byRender : entries.findIndex(({ revision }) => revision === pinned.revision);
   return index < 0 ? [...entries] : entries.slice(0, index);
 }
 
 /** The revisions that a new one takes back by returning to an earlier version that has passed; none if it is no revert. */
 export function revertedBy(release: Release, version: Version): RevisionEntry[] {
-  const { revisions = [], chart } = release.status ?? {};
-  // The same input can give a chart another render, since its revision counts up and an upgrade has other hooks than an install.
-  const renderRef =
-    chart?.renders.find(({ input }) => input === version.chartInput)?.renderRef ?? version.renderRef;
+  const { revisions = [] } = release.status ?? {};
   const begun = revisions.filter(hasReachedCluster);
-  if (begun[0]?.renderRef === renderRef) return [];
+  const [newest] = begun;
+  if (newest === undefined || isSameVersion(newest, version)) return [];
 
-  const index = begun.findIndex((entry) => entry.renderRef === renderRef && !lacksVerdict(entry));
-  if (index >= 0) return begun.slice(0, index);
+  const earlier = begun.find((entry) => isSameVersion(entry, version) && !lacksVerdict(entry));
+  // A commit that brings a withdrawn version back is a new try, and must not withdraw the revert before it.
+  if (earlier !== undefined)
+    return earlier.state === 'Withdrawn' ? [] : begun.slice(0, begun.indexOf(earlier));
   // Commits to other folders may have pushed that version out of the list.
-  return revisions.length >= MAX_REVISIONS && hasVersionPassed(release, renderRef) ? begun : [];
+  return revisions.length >= MAX_REVISIONS && hasVersionPassed(release, version.renderRef) ? begun : [];
 }

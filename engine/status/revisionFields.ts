@@ -8,14 +8,16 @@ import { isAppliedVersion, isUnpinned, strandedVersion } from '../../api/version
 import { defined } from '../objects/value.ts';
 import type { Choice } from '../promotion/choose.ts';
 import { hasReachedCluster, isAtLeast, isSame, lacksVerdict } from '../promotion/seen.ts';
-import { earlierStagesOf, holdOf, isWithdrawnIn, revisionsIn, specDigest } from '../promotion/stages.ts';
+import { earlierStagesOf } from '../promotion/stageRefs.ts';
+import { holdOf, isWithdrawnIn, revisionsIn, specDigest } from '../promotion/stages.ts';
 import { type Sighting, stateOf } from './revisionState.ts';
-import { revertedBy, takenAfterPin } from '../promotion/withdrawals.ts';
+import { isSameVersion, revertedBy, takenAfterPin, type Version } from '../promotion/withdrawals.ts';
 import { hasOwnRevisions } from '../source/place.ts';
-import type { Progress } from './progress.ts';
+import type { Progress, RenderId } from './progress.ts';
 import { hasWantedVersionStarted } from './stranded.ts';
 import { valueIn } from './update.ts';
 import { passesNow } from './versionFields.ts';
+import { lastBegunRevision, takenRevision } from '../promotion/seen.ts';
 
 type Fields<Name extends keyof ReleaseStatus> = { [Field in Name]: ReleaseStatus[Field] | undefined };
 
@@ -51,19 +53,19 @@ export function revisionFieldsOf(
   if (!hasOwnRevisions(spec.source))
     return { revisions: undefined, behindSince: undefined, passedSpec: undefined };
 
-  const { choice, health, stop, render } = progress;
+  const { choice, health, stop } = progress;
   const passing = passesNow(release, progress)?.renderRef;
   const sighting = { release: { ...release, status: after }, health, passing, stop, now: at.getTime() };
-  const revisions = judged(listed(release, after, progress), sighting, progress).filter(
+  const revisions = judged(listed(release, progress), sighting, progress).filter(
     (entry, index) => index === 0 || !lacksVerdict(entry) || isOnCluster(entry, after),
   );
-  const hasSpecPassed = choice !== undefined && passing !== undefined && passing === render?.renderRef;
+
   const behindSince =
     choice === undefined ? before.behindSince : behindSinceOf(revisions, choice, before.behindSince);
   return {
     revisions: revisions.length === 0 ? undefined : revisions.slice(0, MAX_REVISIONS),
     behindSince: followsSource(release) ? behindSince : undefined,
-    passedSpec: hasSpecPassed ? specDigest(spec) : before.passedSpec,
+    passedSpec: passedSpecOf(release, progress, passing),
   };
 }
 
@@ -79,28 +81,49 @@ function isOnCluster({ renderRef }: RevisionEntry, status: ReleaseStatus): boole
 }
 
 /** The list with the taken revision in front, and with what a pin or a revert withdraws. */
-function listed(release: Release, after: ReleaseStatus, progress: Progress): RevisionEntry[] {
+function listed(release: Release, progress: Progress): RevisionEntry[] {
   const { revisions: before = [] } = release.status ?? {};
   const { choice, render } = progress;
-  if (release.spec.pin !== undefined && after.pin !== undefined)
-    return withdrawing(before, takenAfterPin(before, after.pin.renderRef));
+  const pinned = pinnedRender(release, progress);
+  if (pinned !== undefined) return withdrawing(before, takenAfterPin(before, pinned));
   if (choice === undefined) return before;
 
   const known = before.find((entry) => isSame(entry, choice.taken));
+  const isCurrent = known === before[0] || known === lastBegunRevision(release.status);
   // After an unpin, the revision has to pass its earlier stages again.
-  const continued = known === before[0] && !isUnpinned(release) ? known : undefined;
-  const isNew = continued?.renderRef === undefined;
-  const chartInput = valueIn(progress.chart)?.render.input;
+  const continued = isCurrent && !isUnpinned(release) ? known : undefined;
+  const version =
+    render && defined({ renderRef: render.renderRef, chartInput: valueIn(progress.chart)?.render.input });
   const reverted =
-    isNew && render !== undefined ? revertedBy(release, { renderRef: render.renderRef, chartInput }) : [];
-  const others = before.filter((entry) => entry !== known);
+    version !== undefined && continued?.renderRef === undefined ? revertedBy(release, version) : [];
+  const others = withdrawing(
+    before.filter((entry) => entry !== known),
+    reverted,
+  );
 
-  const begun =
-    choice.hold === undefined && hasWantedVersionStarted(progress) ? render?.renderRef : undefined;
-  const renderRef = begun ?? continued?.renderRef;
+  const hasBegun = version !== undefined && choice.hold === undefined && hasWantedVersionStarted(progress);
+  const { renderRef, chartInput }: Version = (hasBegun ? version : continued) ?? {};
   const isSameTry = continued !== undefined && continued.renderRef === renderRef;
   const state = isSameTry ? continued.state : stateAtNewTry(known?.state);
-  return [defined({ ...choice.taken, renderRef, state }), ...withdrawing(others, reverted)];
+  // A later revision takes the mark over if it replaces this one before either has begun.
+  const isAfterPin =
+    renderRef === undefined && (isUnpinned(release) || before[0]?.isAfterPin === true) ? true : undefined;
+  return [defined({ ...choice.taken, renderRef, chartInput, state, isAfterPin }), ...others];
+}
+
+function pinnedRender({ spec }: Release, { render }: Progress): RenderId | undefined {
+  return spec.pin === undefined ? undefined : render;
+}
+
+/** If a user pins an earlier render of the same revision, it is the spec that has not stood the test. */
+function passedSpecOf(release: Release, progress: Progress, passing: string | undefined): string | undefined {
+  const { spec, status } = release;
+  const [pinned, taken] = [pinnedRender(release, progress), takenRevision(status)];
+  if (pinned !== undefined && pinned.revision === taken?.revision && pinned.renderRef !== taken.renderRef)
+    return undefined;
+  const hasPassed =
+    progress.choice !== undefined && passing !== undefined && passing === progress.render?.renderRef;
+  return hasPassed ? specDigest(spec) : status?.passedSpec;
 }
 
 /** A revision that has passed stops counting until its new try has passed too. It keeps a verdict, so that it can still be withdrawn. */
@@ -123,9 +146,8 @@ function withdrawing(
   entries: readonly RevisionEntry[],
   withdrawn: readonly RevisionEntry[],
 ): RevisionEntry[] {
-  const renders = new Set(withdrawn.flatMap(({ renderRef }) => renderRef ?? []));
   return entries.map((entry) =>
-    withdrawn.includes(entry) || renders.has(entry.renderRef ?? '')
+    withdrawn.some((one) => one === entry || isSameVersion(one, entry))
       ? { ...entry, state: 'Withdrawn' }
       : entry,
   );

@@ -8,6 +8,8 @@ import { waveStartEnd } from '../promotion/waveStart.ts';
 import type { RenderHealth } from './renderHealth.ts';
 import type { Stop } from './stop.ts';
 import { BEFORE_RENDER } from './syncRequests.ts';
+import { policyOf } from '../objects/policy.ts';
+import { lastHooksIn } from './stranded.ts';
 
 type State = RevisionEntry['state'];
 
@@ -38,8 +40,9 @@ export function stateOf(
   if (health?.renderRef !== renderRef) return state;
 
   // A version that only waits for OnDelete pods can become the fallback, but nobody has seen its pods run.
-  const isHealthy = health.reason === 'AllHealthy';
-  const passes = isHealthy && passing === renderRef;
+  const tests = testsOf(release, renderRef);
+  const isHealthy = health.reason === 'AllHealthy' && tests !== 'Failed';
+  const passes = isHealthy && tests === 'Passed' && passing === renderRef;
   switch (state) {
     case 'Withdrawn':
       return passes && mayReturn ? 'Passed' : 'Withdrawn';
@@ -47,12 +50,26 @@ export function stateOf(
       return isHealthy ? 'Passed' : 'Unhealthy';
     case 'Unhealthy':
       // After a change of the spec, the render is a new one, whose hooks have yet to pass.
-      return passes || (isHealthy && hasVersionPassed(release, renderRef)) ? 'Passed' : 'Unhealthy';
+      return passes || (isHealthy && tests === 'Passed' && hasVersionPassed(release, renderRef))
+        ? 'Passed'
+        : 'Unhealthy';
     case 'Pending':
     case 'Checking':
       if (passes) return 'Passed';
       return isChecking(renderRef, health, sighting, state) ? 'Checking' : 'Pending';
   }
+}
+
+/** The latest run of the postSync hooks of a render. A sync request runs them again, also after the version has passed. */
+function testsOf({ spec, status = {} }: Release, renderRef: string): 'Open' | 'Failed' | 'Passed' {
+  const { hookSync, hooks = [] } = lastHooksIn(status);
+  const counts =
+    hookSync?.renderRef === renderRef &&
+    hookSync.isAdvisory !== true &&
+    policyOf({ spec }).postSync !== 'Ignore';
+  const states = hooks.flatMap(({ phase, state }) => (counts && phase === 'postSync' ? state : []));
+  if (states.includes('Failed')) return 'Failed';
+  return states.includes('Pending') || states.includes('Running') ? 'Open' : 'Passed';
 }
 
 /** Whether only time and hooks stand between a version and its verdict. */

@@ -2980,6 +2980,14 @@ spec:
                         description: Its render. It is absent until that begins to be applied.
                         pattern: ^sha256:[0-9a-f]{64}$
                         maxLength: 71
+                      chartInput:
+                        type: string
+                        description: The input of the chart in that render, by which a revert is known.
+                        pattern: ^sha256:[0-9a-f]{64}$
+                        maxLength: 71
+                      isAfterPin:
+                        type: boolean
+                        description: If true, it was the head at an unpin and has not begun, so no older revision starts.
                       state:
                         type: string
                         enum:

@@ -5,7 +5,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { failedWith, type RolloutState } from '../../client/follow/rolloutFollower.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import { earlierStagesOf } from '../../engine/promotion/stages.ts';
+import { earlierStagesOf } from '../../engine/promotion/stageRefs.ts';
 import { clusterOf, readWaveStrategy } from '../../engine/waves/clusterWave.ts';
 import { dependenciesOf } from '../../engine/waves/dependencies.ts';
 import { failsCommand, waitsForOthers } from '../../engine/summary/reasons.ts';

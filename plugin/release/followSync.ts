@@ -19,6 +19,7 @@ import { askedText } from '../../client/lines/asked.ts';
 import { doneText, syncLines, syncPage, type RequestView, waitsFor } from './syncPage.ts';
 import { readEnding } from '../../api/syncResult.ts';
 import { askSync } from './askSync.ts';
+import { revisionWord } from '../../engine/source/revisions.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
@@ -121,10 +122,13 @@ function remediesOf(release: Release, why: string): Advice {
 
 function timeoutProblem(release: Release, limitMs: number): CliProblem {
   const { name, namespace = '' } = release.metadata;
+  const next = release.status?.nextRevision;
   return new CliProblem(
     `the sync of ${name} in ${namespace} did not finish within ${formatDuration(limitMs)}`,
     {
-      why: [waitsFor(release)],
+      why: [
+        next === undefined ? waitsFor(release) : `revision ${revisionWord(next.revision)} waits: ${next.why}`,
+      ],
       hints: ['the sync continues: only this command stopped waiting', whyHint(release)],
       exitCode: 124,
     },

@@ -5,13 +5,14 @@ import { revisionWord } from '../../engine/source/revisions.ts';
 import { isQueued } from '../../engine/summary/reasons.ts';
 import type { ProgressLines } from '../page/progress.ts';
 import { type Cell, type Column, table } from '../page/table.ts';
-import type { RevisionRow, StageRow, StagesReport } from '../../client/stages/report.ts';
+import type { RevisionRow, ShownState, StageRow, StagesReport } from '../../client/stages/report.ts';
 
-const TONES: Readonly<Record<RevisionRow['states'][string], Tone>> = {
+const TONES: Readonly<Record<ShownState, Tone>> = {
   Waiting: 'warn',
   Pending: 'warn',
   Checking: 'warn',
   Passed: 'good',
+  Failed: 'bad',
   Unhealthy: 'bad',
   Withdrawn: 'bad',
 };

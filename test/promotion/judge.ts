@@ -12,9 +12,17 @@ export class Violation extends Error {
   }
 }
 
+/** One time that a stage has started a version. */
+interface Try {
+  version: Version;
+  isByPin: boolean;
+  hasPassed: boolean;
+  isWithdrawn: boolean;
+}
+
 interface Track {
-  /** The versions that the stage has run since its last restore, with whether each try has passed. */
-  tries: { version: Version; hasPassed: boolean }[];
+  /** Since the last restore of the stage. */
+  tries: Try[];
   passed: Set<Version>;
   withdrawn: Set<Version>;
   /** The first position in the history of the branch that can be what the stage runs. */
@@ -37,15 +45,15 @@ export class Judge {
     const current = track.tries.at(-1);
     if (runs === undefined || runs.version.isBad || now < runs.since + POD_START + stage.soak) return;
     track.passed.add(runs.version);
-    if (current?.hasPassed === false) current.hasPassed = true;
+    if (current !== undefined) current.hasPassed = true;
     // A person or a new commit has made the stage run a withdrawn version again, and it has passed.
-    if (!stage.isPinned && runs.since >= this.#withdrawnAt(stage, runs.version))
-      track.withdrawn.delete(runs.version);
+    const isOfSource = current?.isByPin === false || !stage.isPinned;
+    if (isOfSource && current?.isWithdrawn === false) track.withdrawn.delete(runs.version);
   }
 
   started(stage: SimulatedStage, version: Version): void {
     const track = this.#trackOf(stage);
-    track.tries.push({ version, hasPassed: false });
+    track.tries.push({ version, isByPin: stage.isPinned, hasPassed: false, isWithdrawn: false });
     if (stage.isPinned) return;
     const what = `${stage.name} has started ${version.name}`;
     for (const earlier of stagesBefore(stage)) {
@@ -64,14 +72,19 @@ export class Judge {
   }
 
   /** A person has gone back to this version, or the stage has rendered a commit that does. */
-  returnedTo(stage: SimulatedStage, version: Version, now: number): void {
+  returnedTo(stage: SimulatedStage, version: Version): void {
     const { tries, withdrawn } = this.#trackOf(stage);
-    const index = tries.findLastIndex((one) => one.version === version);
-    if (index < 0 || tries[index]?.hasPassed !== true) return;
-    for (const later of tries.slice(index + 1)) {
-      withdrawn.add(later.version);
-      this.#withdrawals.set(`${stage.name} ${later.version.name}`, now + 1);
-    }
+    const index = tries.findLastIndex((one) => one.version === version && !one.isByPin);
+    const target = tries[index];
+    if (target?.hasPassed !== true || (target.isWithdrawn && !stage.isPinned)) return;
+    const between = new Set(
+      tries.slice(index + 1).flatMap((one) => (one.isByPin || one.version === version ? [] : one.version)),
+    );
+    for (const track of this.#tracks.values())
+      for (const one of track.tries) one.isWithdrawn ||= between.has(one.version);
+    // If an earlier commit has the same version, what runs does not tell whether a stage has started that one or the withdrawn one.
+    const earlier = new Set(tries.slice(0, index).map((one) => one.version));
+    for (const one of between.difference(earlier)) withdrawn.add(one);
   }
 
   /** A backup has no list of revisions. */
@@ -87,12 +100,6 @@ export class Judge {
         'starved',
         `${stage.name} has got nothing from ${next.version.name} on for ${limit}s`,
       );
-  }
-
-  readonly #withdrawals = new Map<string, number>();
-
-  #withdrawnAt(stage: SimulatedStage, version: Version): number {
-    return this.#withdrawals.get(`${stage.name} ${version.name}`) ?? 0;
   }
 
   #trackOf(stage: SimulatedStage): Track {

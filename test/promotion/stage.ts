@@ -220,8 +220,7 @@ export class SimulatedStage {
     if (choice.contender !== undefined) {
       const version = this.#versionAt(choice.contender.revision);
       onRender(version);
-      const isReverted =
-        revertedBy(this.release, { renderRef: version.renderRef, chartInput: undefined }).length > 0;
+      const isReverted = revertedBy(this.release, version).length > 0;
       choice = choose(this.release, { ...situation, isReverted });
     }
     return this.#fault.choice?.(choice) ?? choice;

@@ -65,7 +65,7 @@ class Week {
     );
     // Each stage may have to finish one version before it begins the next one.
     const limit = this.#stages.reduce((sum, { soak }) => sum + 2 * (soak + POD_START + pace * TICK), 0);
-    this.#push(versionOf('v0'));
+    this.#push(versionOf('first'));
     for (let tick = 0; tick < TICKS; tick++) {
       this.#now = tick * TICK;
       if (this.#mood === 'calm' && tick > 0 && tick % pace === 0) this.#push(versionOf(`v${tick}`));
@@ -92,12 +92,12 @@ class Week {
     const [before, revisions] = [stage.runs, JSON.stringify(stage.release.status?.revisions)];
     this.#judge.observe(stage, now);
     stage.reconcile(now, (version) => {
-      if (version !== stage.runs?.version) this.#judge.returnedTo(stage, version, now);
+      if (version !== stage.runs?.version) this.#judge.returnedTo(stage, version);
     });
     if (stage.runs !== undefined && stage.runs !== before) {
       const { version } = stage.runs;
       this.#tell(`${stage.name} starts ${version.name}`);
-      if (stage.isPinned) this.#judge.returnedTo(stage, version, now);
+      if (stage.isPinned) this.#judge.returnedTo(stage, version);
       this.#judge.started(stage, version);
       this.#ran.getOrInsert(stage, []).push(version);
     }

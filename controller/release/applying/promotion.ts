@@ -5,19 +5,20 @@
 import { ReconcileError } from '../../base/reconcileError.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import type { Choice } from '../../../engine/promotion/choose.ts';
-import { holdText } from '../../../engine/promotion/stages.ts';
+import { hasUntestedSpec, holdText } from '../../../engine/promotion/stages.ts';
 import { revisionWord } from '../../../engine/source/revisions.ts';
+import { hasAppliedVersion } from '../../../api/version.ts';
+import { policyOf } from '../../../engine/objects/policy.ts';
 
 /** Why `syncPolicy.promoteFrom` keeps a new render from being applied; undefined if it does not. */
 export function notPromoted(
-  { services, release }: ReleaseRun,
+  { services }: ReleaseRun,
   choice: Choice | undefined,
 ): ReconcileError | undefined {
   if (choice?.hold === undefined) return undefined;
   const { hold, taken } = choice;
   if (hold.cause === 'Unreadable') {
-    const grant = `kubectl convoy install --team ${release.metadata.namespace ?? ''} --promote-from ${hold.stage}`;
-    const message = `spec.syncPolicy.promoteFrom: ${holdText(hold)}: grant it the verb get on that Release. For the ServiceAccount deployer, run: ${grant}`;
+    const message = `spec.syncPolicy.promoteFrom: ${holdText(hold)}`;
     return new ReconcileError(message, { reason: 'AccessDenied', stage: 'ClusterWave', resume: 'retry' });
   }
   // A controller for one namespace does not watch the others, so it has to poll.
@@ -27,4 +28,29 @@ export function notPromoted(
     reason: 'WaitingForPromotion',
     resume: isWatched ? 'event' : 'retry',
   });
+}
+
+/** `kubectl apply` sends files in the order of their names, so the spec of production often comes before that of staging (ms). */
+const SPECS_APART_MS = 5_000;
+
+/**
+ * Gives the earlier stages time to get the same change of the spec, which they then have to pass first.
+ * @param since when the new render was first tried, in milliseconds since the epoch
+ */
+export function awaitsOtherSpecs(
+  { services, release }: ReleaseRun,
+  since: number,
+): ReconcileError | undefined {
+  const dueAt = since + SPECS_APART_MS;
+  const hasChanged =
+    policyOf(release).promoteFrom.length > 0 && hasAppliedVersion(release.status) && hasUntestedSpec(release);
+  if (!hasChanged || services.now().getTime() >= dueAt) return undefined;
+  return new ReconcileError(
+    'its spec has changed, and it waits a few seconds in case the spec of an earlier stage changes too',
+    {
+      reason: 'WaitingForPromotion',
+      resume: 'event',
+      dueAt,
+    },
+  );
 }

@@ -4,7 +4,7 @@
 // which depends on `db`, waits until `db` has been reconciled once.
 import type { SyncStrategy } from '../../../api/annotations.ts';
 import { storeKey } from '../../../api/object.ts';
-import { earlierStagesOf } from '../../../engine/promotion/stages.ts';
+import { earlierStagesOf } from '../../../engine/promotion/stageRefs.ts';
 import { readWaveStrategy } from '../../../engine/waves/clusterWave.ts';
 import { dependenciesOf } from '../../../engine/waves/dependencies.ts';
 import { ReconcileError } from '../../base/reconcileError.ts';

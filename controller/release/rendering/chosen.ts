@@ -17,6 +17,7 @@ import { type Fetched, SourceError } from '../../../engine/source/fetched.ts';
 import { hasOwnRevisions } from '../../../engine/source/place.ts';
 import { digestIn, partsOf, withValuesRevision } from '../../../engine/source/revisions.ts';
 import { fetchAlone, type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipeline/fetch.ts';
+import { defined } from '../../../engine/objects/value.ts';
 
 /** The parts by which `fetchWhole` reads `spec.source` and `helm.valuesSource`. */
 export const HEAD_PARTS: readonly string[] = ['source', 'values'];
@@ -95,7 +96,8 @@ async function isRevert(
     const typed = { ...run, release: asType(release, content.type) };
     const { rendered } = await renderSource(typed, content, undefined, { isKept: false });
     return (
-      revertedBy(release, { renderRef: rendered.renderRef, chartInput: rendered.chart?.input }).length > 0
+      revertedBy(release, defined({ renderRef: rendered.renderRef, chartInput: rendered.chart?.input }))
+        .length > 0
     );
   };
   return await services.stages.isRevert(release, wanted.revision, findOut).catch((error: unknown) => {

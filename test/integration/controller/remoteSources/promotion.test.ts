@@ -93,3 +93,13 @@ test('At rest, the polls of a chain neither read nor write a Release', LONG_ONLY
   };
   await expect.poll(requestsDuringPolls).toEqual([]);
 });
+
+test('A change of both specs passes staging first, also if production gets it first', LONG_ONLY, async () => {
+  await chain();
+  const mergePatch = { data: { version: 'by the spec' } };
+  const mutations = [{ type: 'mergePatch', target: { kind: 'ConfigMap' }, mergePatch }];
+  await releases.patch({ spec: { mutations } }, 'production');
+  await releases.patch({ spec: { mutations, healthAssessment: { stableFor: '1h' } } }, 'staging');
+  await releases.until((one) => readyMessage(one).includes('has changed too'), 'production');
+  expect(await releases.dataOf('production')).toEqual({ version: '1' });
+});

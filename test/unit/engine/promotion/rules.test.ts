@@ -5,7 +5,7 @@ import { RolloutFollower } from '../../../../client/follow/rolloutFollower.ts';
 import { stagesReport } from '../../../../client/stages/report.ts';
 import { withNotifications } from '../../../../engine/notifications/ofRelease.ts';
 import { stateOf } from '../../../../engine/status/revisionState.ts';
-import { revertedBy } from '../../../../engine/promotion/withdrawals.ts';
+import { revertedBy, takenAfterPin } from '../../../../engine/promotion/withdrawals.ts';
 import { revisionWord } from '../../../../engine/source/revisions.ts';
 import type { RenderHealth } from '../../../../engine/status/renderHealth.ts';
 import { stagesPage } from '../../../../plugin/release/stagesPage.ts';
@@ -68,11 +68,23 @@ describe('A revert', () => {
     const { dev, push, wait } = chain();
     push(TWO);
     wait(30);
-    const chart = { renders: [{ input: 'first', renderRef: ONE.renderRef }] };
-    const release = { ...dev.release, status: { ...dev.release.status, chart } } as Release;
+    const revisions = dev.release.status?.revisions?.map((one, index) => ({
+      ...one,
+      chartInput: `input ${2 - index}`,
+    }));
+    const release = { ...dev.release, status: { ...dev.release.status, revisions } } as Release;
     const reverted = (chartInput: string) =>
       revertedBy(release, { renderRef: THREE.renderRef, chartInput }).length;
-    expect([reverted('first'), reverted('other')]).toEqual([1, 0]);
+    expect(['input 1', 'input 2', 'input 3'].map(reverted)).toEqual([1, 0, 0]);
+  });
+
+  test('stays in force if a commit tries the reverted version again', () => {
+    const { dev, push, wait } = chain();
+    for (const version of [TWO, ONE, TWO]) {
+      push(version);
+      wait(30);
+    }
+    expect(states(dev)).toEqual(['Passed', 'Passed', 'Withdrawn', 'Passed']);
   });
 });
 
@@ -100,6 +112,54 @@ test('A withdrawn revision is promoted if a person runs it again, and it passes'
   expect(running()).toBe('two two two');
 });
 
+test('If the offered revision is withdrawn, the one before it is offered, and else the Release is ready again', () => {
+  const { staging, production, push, wait } = chain({ isManual: true });
+  const ready = () => production.release.status?.conditions?.find(({ type }) => type === 'Ready')?.reason;
+  const two = push(TWO);
+  wait(60);
+  push(THREE);
+  wait(60);
+  staging.pin(TWO);
+  wait(30);
+  expect([ready(), production.release.status?.source?.revision]).toEqual(['WaitingForSync', two]);
+  staging.pin(ONE);
+  wait(30);
+  expect(ready()).toBe('Applied');
+});
+
+test('After an unpin, no older revision starts, even if the head is withdrawn', () => {
+  const { staging, production, push, wait, running } = chain();
+  production.pin(ONE);
+  for (const version of [TWO, THREE]) {
+    push(version);
+    wait(60);
+  }
+  staging.pin(TWO);
+  wait(30);
+  production.pin(undefined);
+  wait(60);
+  expect(running()).toBe('three two one');
+});
+
+test('In manual mode, an approved version that is not healthy does not hide its fix', () => {
+  const { production, push, wait } = chain({ isManual: true });
+  push(TWO);
+  wait(60);
+  production.request({ id: 'two' });
+  wait(10);
+  production.runs = { version: TWO, since: Infinity };
+  const fix = push(THREE);
+  wait(60);
+  expect(production.release.status?.source?.revision).toBe(fix);
+});
+
+test('A rollback of a change of the spec withdraws no revision', () => {
+  const entries = ['b', 'a'].map(
+    (revision) => ({ revision, renderRef: `${revision} with the new spec` }) as RevisionEntry,
+  );
+  expect(takenAfterPin(entries, { revision: 'b', renderRef: 'b with the old spec' })).toEqual([]);
+});
+
 test('The age of the oldest waiting revision does not restart with a commit, and ends when the head begins', () => {
   const { production, push, wait } = chain();
   push(versionOf('bad', true));
@@ -111,7 +171,7 @@ test('The age of the oldest waiting revision does not restart with a commit, and
   expect(production.release.status).not.toHaveProperty('behindSince');
 });
 
-describe('The state of a revision whose version has not passed', () => {
+describe('The state of a revision', () => {
   const { renderRef } = ONE;
   const STARTED = '2027-01-04T00:00:00Z';
   const waves = [0, 1].map((number) => ({ number, startedAt: STARTED }));
@@ -119,12 +179,20 @@ describe('The state of a revision whose version has not passed', () => {
   const judge = (
     state: RevisionEntry['state'],
     health: Partial<RenderHealth>,
-    { seconds = 0, passing = false, stop = undefined as object | undefined } = {},
+    { seconds = 0, passing = false, stop = undefined as object | undefined, hook = 'Succeeded' } = {},
   ) =>
     stateOf(
       { state, renderRef } as RevisionEntry,
       {
-        release: { spec: {}, status: { lastSuccessful: { renderRef }, waves } } as unknown as Release,
+        release: {
+          spec: {},
+          status: {
+            lastSuccessful: { renderRef },
+            waves,
+            hookSync: { renderRef },
+            hooks: [{ phase: 'postSync', state: hook }],
+          },
+        } as unknown as Release,
         health: {
           renderRef,
           reason: 'Progressing',
@@ -159,6 +227,21 @@ describe('The state of a revision whose version has not passed', () => {
     [
       'OnDelete pods wait for a user',
       judge('Pending', { unstable: 1, isPaused: true, awaitsUser: true }, { passing: true }),
+      'Pending',
+    ],
+    [
+      'a hook fails when it runs again',
+      judge('Passed', healthy, { passing: true, hook: 'Failed' }),
+      'Unhealthy',
+    ],
+    [
+      'that hook runs once more',
+      judge('Unhealthy', healthy, { passing: true, hook: 'Running' }),
+      'Unhealthy',
+    ],
+    [
+      'a commit changes nothing after that',
+      judge('Pending', healthy, { passing: true, hook: 'Failed', stop: { stage: 'PostSync' } }),
       'Pending',
     ],
     ['all has passed', judge('Checking', healthy, { passing: true }), 'Passed'],
