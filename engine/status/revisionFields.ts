@@ -158,9 +158,11 @@ function judged(
   sighting: Sighting,
   { choice, stages = choice?.stages ?? [] }: Progress,
 ): RevisionEntry[] {
+  const { release } = sighting;
+  const knowsStages = followsSource(release) && stages.length === earlierStagesOf(release).length;
   return entries.map((entry, index) => {
     if (isWithdrawnIn(stages, entry)) return { ...entry, state: 'Withdrawn' };
-    const mayReturn = index === 0 && choice !== undefined && holdOf(entry, stages) === undefined;
+    const mayReturn = index === 0 && knowsStages && holdOf(entry, stages) === undefined;
     return { ...entry, state: stateOf(entry, sighting, { mayReturn }) };
   });
 }

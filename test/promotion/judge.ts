@@ -18,10 +18,11 @@ interface Try {
   isByPin: boolean;
   hasPassed: boolean;
   isWithdrawn: boolean;
+  /** The stage may have forgotten or withdrawn it, so a return to it need not count as a revert. */
+  isInDoubt: boolean;
 }
 
 interface Track {
-  /** Since the last restore of the stage. */
   tries: Try[];
   passed: Set<Version>;
   withdrawn: Set<Version>;
@@ -53,7 +54,13 @@ export class Judge {
 
   started(stage: SimulatedStage, version: Version): void {
     const track = this.#trackOf(stage);
-    track.tries.push({ version, isByPin: stage.isPinned, hasPassed: false, isWithdrawn: false });
+    track.tries.push({
+      version,
+      isByPin: stage.isPinned,
+      hasPassed: false,
+      isWithdrawn: false,
+      isInDoubt: false,
+    });
     if (stage.isPinned) return;
     const what = `${stage.name} has started ${version.name}`;
     for (const earlier of stagesBefore(stage)) {
@@ -76,20 +83,29 @@ export class Judge {
     const { tries, withdrawn } = this.#trackOf(stage);
     const index = tries.findLastIndex((one) => one.version === version && !one.isByPin);
     const target = tries[index];
-    if (target?.hasPassed !== true || (target.isWithdrawn && !stage.isPinned)) return;
-    const between = new Set(
-      tries.slice(index + 1).flatMap((one) => (one.isByPin || one.version === version ? [] : one.version)),
+    const isCertain = target?.hasPassed === true && !target.isInDoubt;
+    if (!stage.isPinned && !tries.some((one) => one.version === version && one.hasPassed)) return;
+
+    // If it is not certain which try the stage has returned to, it may withdraw all others.
+    const later = tries.slice(isCertain ? index + 1 : 0).filter((one) => one.version !== version);
+    const affected = [...this.#tracks].filter(
+      ([other]) => other === stage || stagesBefore(other).includes(stage),
     );
-    for (const track of this.#tracks.values())
-      for (const one of track.tries) one.isWithdrawn ||= between.has(one.version);
+    for (const one of affected.flatMap(([, track]) => track.tries))
+      one.isInDoubt ||= later.some((other) => other.version === one.version);
+    if (!isCertain) return;
+
     // If an earlier commit has the same version, what runs does not tell whether a stage has started that one or the withdrawn one.
     const earlier = new Set(tries.slice(0, index).map((one) => one.version));
-    for (const one of between.difference(earlier)) withdrawn.add(one);
+    for (const one of later.filter((other) => !other.isByPin && !earlier.has(other.version))) {
+      withdrawn.add(one.version);
+      one.isWithdrawn = true;
+    }
   }
 
   /** A backup has no list of revisions. */
   restored(stage: SimulatedStage): void {
-    this.#trackOf(stage).tries = [];
+    for (const one of this.#trackOf(stage).tries) one.isInDoubt = true;
   }
 
   /** @param limit how long a commit may take to reach the stage, itself or as part of a later one */
