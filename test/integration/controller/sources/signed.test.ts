@@ -283,3 +283,24 @@ test('Local files take the place of a verified source only with --force', async 
   expect([code, stdout + stderr]).toEqual([1, expect.stringContaining('would lose verify of spec.source')]);
   expect((await apply('--force')).code).toBe(0);
 });
+
+test('The signature of a promoted commit is checked, and not only that of the head', LONG_ONLY, async () => {
+  const { repository, commit, git } = await signing({
+    'staging/web.json': sourceOf(deploymentIn({ wave: 0 }, 'web')),
+    'production/web.json': web('1'),
+  });
+  await releases.create({ source: { git }, content: { path: 'staging' } }, { name: 'staging' });
+  await releases.create({
+    source: { git: { ...git, verify } },
+    content: { path: 'production' },
+    syncPolicy: { promoteFrom: [{ name: 'staging' }] },
+  });
+  await releases.ready('Applied');
+  await releases.suspend();
+  const unsigned = await repository.commit({ 'production/web.json': web('2') });
+  await releases.sync('unsigned', 'staging');
+  await commit({ 'staging/web.json': sourceOf(deploymentIn({ wave: 0 }, 'web', { fail: 'unready' })) });
+  await releases.patch({ spec: { suspend: false } });
+  expect(readyMessage(await releases.ready('SourceFailed'))).toContain(unsigned.slice(0, 7));
+  expect(await running()).toEqual({ version: '1' });
+});

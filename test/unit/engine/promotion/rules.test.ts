@@ -10,6 +10,7 @@ import { revisionWord } from '../../../../engine/source/revisions.ts';
 import type { RenderHealth } from '../../../../engine/status/renderHealth.ts';
 import { stagesPage } from '../../../../plugin/release/stagesPage.ts';
 import { type Commit, commitOf, SimulatedStage, versionOf } from '../../../promotion/stage.ts';
+import { promotionGrants } from '../../../../engine/installation/grants.ts';
 
 const [ONE, TWO, THREE] = [versionOf('one'), versionOf('two'), versionOf('three')];
 
@@ -331,4 +332,20 @@ test('`release stages` shows what runs, what waits, and how to approve it', () =
 
     To approve: kubectl convoy release sync production -n shop --revision 356a192b7913"
   `);
+});
+
+test('`install --promote-from` lets a team get that one Release', () => {
+  const [account, role, binding] = promotionGrants([{ namespace: 'staging', name: 'shop' }], ['production']);
+  const { name } = role?.metadata ?? {};
+  expect(role).toMatchObject({
+    kind: 'Role',
+    metadata: { namespace: 'staging' },
+    rules: [{ resources: ['releases'], resourceNames: ['shop'], verbs: ['get'] }],
+  });
+  expect(binding).toMatchObject({
+    kind: 'RoleBinding',
+    metadata: { namespace: 'staging' },
+    roleRef: { kind: 'Role', name },
+    subjects: [account?.metadata],
+  });
 });
