@@ -9,4 +9,3 @@ export function waveStartEnd({ waves = [], attempt }: ReleaseStatus): number | u
   const latest = starts.at(-1);
   return latest === undefined ? undefined : Date.parse(latest) + WAVE_START_MS;
 }
-
