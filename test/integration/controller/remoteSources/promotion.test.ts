@@ -49,10 +49,7 @@ test('A commit that has passed staging can be approved after a bad one has arriv
   const good = await push(2);
   await releases.until(has(good, 'Passed'), 'staging');
   const bad = await push(3, { fail: 'image-pull' });
-  await releases.until(
-    (one) => readyMessage(one).includes(`Revision ${bad.slice(0, 12)} waits`),
-    'production',
-  );
+  await releases.until(({ status }) => status?.nextRevision?.revision.endsWith(bad) === true, 'production');
 
   const { stages } = JSON.parse((await run('stages', 'production', '-o', 'json')).stdout) as StagesReport;
   const approval = ['sync', 'production', '-n', releases.namespace, '--revision', good.slice(0, 12)];
@@ -73,7 +70,10 @@ test('Staging finishes its checks before the next commit, but not before a rever
   const soaking = await push(2);
   await releases.until(has(soaking, 'Checking'), 'staging');
   await push(3);
-  await releases.until((one) => readyMessage(one).includes('verdict first'), 'staging');
+  await releases.until(
+    ({ status }) => status?.nextRevision?.why.includes('verdict first') === true,
+    'staging',
+  );
   await push(1);
   await releases.until(has(soaking, 'Withdrawn'), 'staging');
   await expect.poll(() => releases.dataOf('staging')).toEqual({ version: '1' });
