@@ -34,8 +34,8 @@ test(
     expect(edits).toBeGreaterThan(100);
     const further = 10;
     for (let edit = 1; edit <= further; edit++) await editAndAwaitCorrection(edits + edit);
-    // Each correction after the first hundred needs a second. A slow machine only takes longer.
-    expect((performance.now() - began) / 1000).toBeGreaterThan(edits + further - 101);
+    // After the first hundred, each second has one correction at once, and one that has waited. A slow machine only takes longer.
+    expect((performance.now() - began) / 1000).toBeGreaterThan((edits + further - 103) / 2);
     const event = await warned;
     expect(event['note']).toContain('ConfigMap web in');
   },
