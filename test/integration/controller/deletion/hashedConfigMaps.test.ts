@@ -137,6 +137,6 @@ test('A removed Secret waits only for the unhealthy workloads that may read it',
   await releases.inline(sourceOf(reading('web', [], { fail: 'unready' }), reading('backup', [])));
 
   await releases.untilGone('secrets', 'cloud');
-  await releases.applied();
-  expect(await listed()).toEqual(['backup', 'old', 'shared', 'unnamed', 'web']);
+  // The inventory is written after the deletion.
+  await expect.poll(listed).toEqual(['backup', 'old', 'shared', 'unnamed', 'web']);
 });
