@@ -62,7 +62,7 @@ test(
     expect(items.map(({ action, object }) => `${action} ${object.kind}`).sort()).toEqual([
       'create ConfigMap',
       'create Namespace',
-      'leave ConfigMap',
+      'delete ConfigMap',
     ]);
     await releases.sync();
     expect(await releases.dataOf('app')).toEqual({ v: '1.1.0' });
