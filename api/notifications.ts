@@ -121,13 +121,27 @@ export const FORMATS = {
 
 export type Format = keyof typeof FORMATS;
 
+export const RELEASE_EVENTS = [
+  'Failed',
+  'Recovered',
+  'Succeeded',
+  'AllowedDriftEnding',
+  'ApprovalNeeded',
+] as const;
+
+type Formats = readonly [Format, ...Format[]];
+
+/** The formats that announce events. The address of the others belongs to one repository. */
+export const EVENT_FORMATS: Formats = ['Slack', 'JSON', 'Teams'];
+
 /** The schema of a receiver that can hear of these events. */
 export const receiverOf = <const Events extends readonly [string, ...string[]]>(
   events: Events,
   byDefault: string,
+  formats = Object.keys(FORMATS) as unknown as Formats,
 ) =>
   object('A receiver of messages.', {
-    format: oneOf('The format of the messages.', Object.keys(FORMATS) as [Format, ...Format[]]),
+    format: oneOf('The format of the messages.', formats),
     secretRef: secretRef(
       'The Secret with the https URL under the key `url`, and for GitHub and GitLab a `token`. The ServiceAccount needs the right to get it.',
     ),

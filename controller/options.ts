@@ -14,8 +14,8 @@ import {
 import { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
 import { storeLocation, type StoreLocation } from './store/open.ts';
 import { type Budget, budgetOf } from '../source/programs/budget.ts';
-import type { PrometheusServer } from './fleet/prometheus.ts';
-import { PROMETHEUS_FLAGS, PROMETHEUS_USAGE, prometheusServersOf } from './fleet/prometheusOptions.ts';
+import type { PrometheusServer } from './prometheus/client.ts';
+import { PROMETHEUS_FLAGS, PROMETHEUS_USAGE, prometheusServersOf } from './prometheus/options.ts';
 import type { Address } from '../runtime/web/listen.ts';
 import { isDashboardUrl } from '../api/dashboard.ts';
 import { isDnsLabel, isDnsName } from '../api/names.ts';

@@ -20,11 +20,11 @@ const isComplete: KeywordRule = {
 };
 
 export const timeWindow = object(
-  'A period in which members may be updated, or may not. It recurs by a schedule, or has fixed times.',
+  'A period in which updates may start, or may not. It recurs by a schedule, or has fixed times.',
   {
     name: optional(string('A name for messages.', 63, { minLength: 1 })),
     kind: optional(
-      oneOf('Allow: members are updated only in such windows. Deny: never in this one. Required.', [
+      oneOf('Allow: updates start only in such windows. Deny: never in this one. Required.', [
         'Allow',
         'Deny',
       ]),

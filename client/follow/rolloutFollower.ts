@@ -7,7 +7,15 @@ import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { wantedFailure } from '../../api/version.ts';
 import { FoundRevision } from './foundRevision.ts';
 import { type RequestState, TrackedRequest } from './request.ts';
-import { failureIn, isDoneWithoutHealth, type Progress, QUEUED, RUNNING } from './verdict.ts';
+import {
+  failureIn,
+  frozenText,
+  isDoneWithoutHealth,
+  isFrozenBeyond,
+  type Progress,
+  QUEUED,
+  RUNNING,
+} from './verdict.ts';
 import { readinessOf, reasonOf } from '../state/readiness.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { isRollbackAhead, isRolledBack } from '../../engine/objects/verdicts.ts';
@@ -31,6 +39,8 @@ export type RolloutFailure =
   | { kind: 'Held'; by: 'Suspended' | 'Pinned'; reason: string | undefined }
   /** It waits for another Release of the command, which has failed. */
   | { kind: 'Blocked'; message: string }
+  /** Its window opens only after the timeout of the command. */
+  | { kind: 'Frozen'; message: string }
   /** The version runs, but a user has to decide about an object that has left it. */
   | { kind: 'PruneUndecided'; message: string }
   /** The version has not become healthy. It may have been rolled back. */
@@ -47,10 +57,13 @@ export function failedWith(failure: RolloutFailure): RolloutState {
 export class RolloutFollower {
   readonly #written: Written;
   readonly #request: TrackedRequest | undefined;
+  readonly #endsAt: number;
   #rolledBackAt: number | undefined;
   #found: FoundRevision | undefined;
 
-  constructor(written: Written) {
+  /** @param endsAt when the command times out, in milliseconds since the epoch */
+  constructor(written: Written, endsAt = Infinity) {
+    this.#endsAt = endsAt;
     this.#written = written;
     const { request, release } = written;
     this.#request = request === undefined ? undefined : new TrackedRequest(request, release);
@@ -65,12 +78,22 @@ export class RolloutFollower {
     if (metadata.uid !== uid || metadata.deletionTimestamp !== undefined)
       return failedWith({ kind: 'Deleted' });
     if ((metadata.generation ?? 0) > generation) return failedWith({ kind: 'Superseded' });
+    if (this.#isFrozen(release, request)) return failedWith({ kind: 'Frozen', message: frozenText(release) });
     if (this.#hasOlderStatus(release, request)) return QUEUED;
     this.#found ??= FoundRevision.in(release);
     if (awaitsHooks(release)) return RUNNING;
     const state =
       this.#rolledBackAt === undefined ? ofVersion(release) : ofRollback(release, nowMs - this.#rolledBackAt);
     return state.phase === 'done' && this.#hasHeadToWaitFor(release) ? RUNNING : state;
+  }
+
+  /** A request that waits for the same window as before leaves Ready as it was, so the attempt has to name it. */
+  #isFrozen(release: Release, request: RequestState | undefined): boolean {
+    const isOwnStatus =
+      this.#request === undefined
+        ? !this.#hasOlderStatus(release, request)
+        : release.status?.attempt?.request?.id === this.#request.id;
+    return isOwnStatus && isFrozenBeyond(release, this.#endsAt);
   }
 
   /** A stage of a promotion is ready with an older revision while the head of its source waits. */

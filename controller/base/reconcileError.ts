@@ -2,6 +2,7 @@ import type { AppliedReason, FailureStage, ReadyReason } from '../../api/conditi
 import type { ObjectKey } from '../../api/object.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { isAccessDenied } from '../../kube/refusal.ts';
+import type { ClosedWindow } from '../../api/releasePolicy.ts';
 
 /**
  * What continues the Release after a halt, besides `spec.interval` (`resultOf` in controller/release/outcome/result.ts):
@@ -34,6 +35,8 @@ export interface ReconcileErrorOptions {
   awaited?: readonly string[];
   /** The objects that the API server has rejected. */
   refused?: readonly ObjectKey[];
+  /** For `status.window`. */
+  window?: ClosedWindow;
   cause?: unknown;
 }
 
@@ -50,6 +53,7 @@ export class ReconcileError extends Error {
   readonly isUnanswered: boolean;
   readonly awaited: readonly string[] | undefined;
   readonly refused: readonly ObjectKey[];
+  readonly window: ClosedWindow | undefined;
   #failure: string | undefined;
 
   constructor(message: string, options: ReconcileErrorOptions) {
@@ -66,6 +70,7 @@ export class ReconcileError extends Error {
     this.isUnanswered = options.isUnanswered === true;
     this.awaited = options.awaited;
     this.refused = options.refused ?? [];
+    this.window = options.window;
     this.#failure = options.failure;
   }
 

@@ -34,7 +34,7 @@ import { Samples } from './samples.ts';
 import { signalValues } from './values.ts';
 import { asLastSeen, awaitHealth, subjectsOf, type HealthSources, healthSourcesOf } from './currentHealth.ts';
 import { makeWrites, MEMBER } from './writer.ts';
-import type { PrometheusServer } from './prometheus.ts';
+import type { PrometheusServer } from '../prometheus/client.ts';
 
 const BACKOFF = { baseMs: 200, maxMs: 30_000 };
 const CONCURRENCY = 4;

@@ -1,15 +1,14 @@
-import { storeKey } from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { EventInput } from '../../kube/events.ts';
 import type { Services } from './services.ts';
 
 /**
- * Records an event for a Release, and writes it to the log with its reason.
+ * Records an event for a Release or a policy, and writes it to the log with its reason.
  * @param fields more fields for the log, such as the render and the wave
  */
 export function report(
   { events, log }: Pick<Services, 'events' | 'log'>,
-  release: Release,
+  release: KubeObject,
   event: Omit<EventInput, 'regarding'>,
   fields: Readonly<Record<string, unknown>> = {},
 ): void {

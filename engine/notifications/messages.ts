@@ -13,7 +13,10 @@ import { commitFactsOf, commitText, revisionWord } from '../source/revisions.ts'
 const MAX_DETAILS = 10;
 const MAX_LINE = 500;
 
-export function isWanted({ events }: { events?: readonly string[] }, { event }: Message): boolean {
+export function isWanted(
+  { events }: { events?: readonly string[] },
+  { event }: Pick<Message, 'event'>,
+): boolean {
   return events?.includes(event) ?? event !== 'Succeeded';
 }
 

@@ -23,8 +23,9 @@ import {
   STATES,
 } from '../summary/listedState.ts';
 import { commitsOfRelease, wantsCommits } from './commits.ts';
-import { isQueued } from '../summary/reasons.ts';
+import { isCausedBy, isQueued } from '../summary/reasons.ts';
 import { shellWord } from '../../api/text.ts';
+import { defined, omit } from '../objects/value.ts';
 
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 
@@ -38,6 +39,10 @@ export interface ReleaseNotification {
   /** Sentences and commands. */
   remedies: string[];
   listed?: ListedState;
+  /** The reason of the failure, or of the one that has ended, if many Releases can share its cause. */
+  sharedReason?: string | undefined;
+  /** It has happened before the Release had a receiver. A policy does not announce that. */
+  isOld?: boolean;
 }
 
 /** A render that fails again after its recovery, or after another failure, is announced again, but not sooner than this after the last time. */
@@ -48,12 +53,14 @@ const QUIET_MS = 3_600_000;
  * @returns with `dueAt` if a failure is to be announced later, in milliseconds since the epoch
  */
 export function withNotifications(
-  { metadata, spec }: Pick<Release, 'metadata' | 'spec'>,
+  { metadata, spec, status: earlier }: Pick<Release, 'metadata' | 'spec' | 'status'>,
   { notified: before, commits: stored = [], ...status }: ReleaseStatus,
   now: Date,
+  hasPolicyReceivers = false,
 ): { status: ReleaseStatus; notifications: ReleaseNotification[]; dueAt?: number } {
   const ready = conditionOf(status.conditions, 'Ready');
-  if ((spec.notifications ?? []).length === 0 || ready === undefined) return { status, notifications: [] };
+  const hasReceivers = hasPolicyReceivers || (spec.notifications ?? []).length > 0;
+  if (!hasReceivers || ready === undefined) return { status, notifications: [] };
   const release = { metadata, spec, status } as Release;
   const listed = listedStateOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
   const known = before ?? { failures: [], failing: false };
@@ -67,11 +74,20 @@ export function withNotifications(
     ready.status === 'True'
       ? afterSuccess(known, status)
       : failure.length > 0
-        ? afterFailure(known, failure.join(' '), now)
+        ? afterFailure(
+            known,
+            { failure: failure.join(' '), sharedReason: sharedReasonOf(release, ready.reason) },
+            now,
+          )
         : { notified: known, events: [] };
   const notifications: ReleaseNotification[] = events.map((event) => ({
     event,
     ...told(release, listed, ready.message),
+    sharedReason: { Failed: notified.sharedReason, Recovered: known.sharedReason }[event as string],
+    isOld:
+      before === undefined &&
+      ready.status === 'True' &&
+      conditionOf(earlier?.conditions, 'Ready')?.status === 'True',
   }));
   const offered = offeredRevision(release, ready.reason);
   const isNewOffer = offered !== undefined && notified.offered?.includes(offered) !== true;
@@ -87,13 +103,21 @@ export function withNotifications(
   };
 }
 
+/** An outage of the source, the cluster or Prometheus hits many Releases. A rollback during it is news about this one. */
+function sharedReasonOf(release: Release, reason: string): string | undefined {
+  const isShared = isCausedBy(reason, 'Source', 'Cluster') || reason === 'SignalsUndecided';
+  const hasOwnFailure = hasRolloutFailed(release.status?.rollout) || hasStrandedFailure(release);
+  return isShared && !hasOwnFailure ? reason : undefined;
+}
+
 interface Decision {
   notified: Notified;
   events: ReleaseEvent[];
   dueAt?: number;
 }
 
-function afterSuccess(known: Notified, status: ReleaseStatus): Decision {
+function afterSuccess(before: Notified, status: ReleaseStatus): Decision {
+  const known = omit(before, 'sharedReason');
   const { renderRef } = appliedVersion(status) ?? {};
   const isNew = renderRef !== undefined && renderRef !== known.succeeded;
   const events = [...(known.failing ? ['Recovered' as const] : []), ...(isNew ? ['Succeeded' as const] : [])];
@@ -102,7 +126,11 @@ function afterSuccess(known: Notified, status: ReleaseStatus): Decision {
   return { notified: { ...known, failing: false, failures, succeeded: renderRef }, events };
 }
 
-function afterFailure(known: Notified, failure: string, now: Date): Decision {
+function afterFailure(
+  known: Notified,
+  { failure, sharedReason }: { failure: string; sharedReason: string | undefined },
+  now: Date,
+): Decision {
   const dueAt = Date.parse(known.failedAt ?? '') + QUIET_MS;
   if (known.failures.includes(failure)) {
     // Otherwise the last message was about something else.
@@ -110,7 +138,10 @@ function afterFailure(known: Notified, failure: string, now: Date): Decision {
     if (now.getTime() < dueAt) return { notified: known, events: [], dueAt };
   }
   const failures = [...new Set([failure, ...known.failures])].slice(0, MAX_ANNOUNCED);
-  return { notified: { ...known, failures, failing: true, failedAt: timestamp(now) }, events: ['Failed'] };
+  return {
+    notified: defined({ ...known, failures, failing: true, failedAt: timestamp(now), sharedReason }),
+    events: ['Failed'],
+  };
 }
 
 /** A source that gives no render leaves the last one in the status. */

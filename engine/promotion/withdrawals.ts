@@ -16,6 +16,12 @@ export function isSameVersion(one: Version, other: Version): boolean {
   return own !== undefined && own === theirs;
 }
 
+/** Whether the version has passed on this Release, as this render or as another one of the same chart and values. */
+export function hasPassedBefore(release: Release, version: Version): boolean {
+  const same = (release.status?.revisions ?? []).filter((entry) => isSameVersion(entry, version));
+  return [version, ...same].some(({ renderRef }) => hasVersionPassed(release, renderRef));
+}
+
 /** The revisions that were taken after the pinned render. A render that the list does not know is older than all of them. */
 export function takenAfterPin(
   entries: readonly RevisionEntry[],

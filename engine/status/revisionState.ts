@@ -1,15 +1,16 @@
 // Decides the state of one revision in `status.revisions` (docs/reference/promotion.md, "What has passed").
 //
-// Example: commit 2 is Pending while its pods start, and Checking during `stableFor` and its smoke test. Then it is Passed. It is Unhealthy
+// Example: commit 2 is Pending while its pods start, and Checking during `stableFor`, its smoke test and its signals. Then it is Passed. It is Unhealthy
 // while one of its pods is not ready. If its pods keep crashing until its deadline, it is Withdrawn.
 import type { Release, RevisionEntry } from '../../api/release.ts';
-import { hasCrashed, hasVersionPassed, type Phase, phaseOf } from '../../api/version.ts';
+import { hasCrashed, hasVersionPassed, type Phase, phaseOf, strandedVersion } from '../../api/version.ts';
 import { waveStartEnd } from '../promotion/waveStart.ts';
 import type { RenderHealth } from './renderHealth.ts';
 import type { Stop } from './stop.ts';
 import { BEFORE_RENDER } from './syncRequests.ts';
 import { policyOf } from '../objects/policy.ts';
 import { lastHooksIn } from './stranded.ts';
+import { isHeldBySignals, isPassingSignals } from '../signals/state.ts';
 
 type State = RevisionEntry['state'];
 
@@ -72,7 +73,7 @@ function testsOf({ spec, status = {} }: Release, renderRef: string): 'Open' | 'F
   return states.includes('Pending') || states.includes('Running') ? 'Open' : 'Passed';
 }
 
-/** Whether only time and hooks stand between a version and its verdict. */
+/** Whether only time, hooks and signals stand between a version and its verdict. */
 function isChecking(
   renderRef: string,
   health: RenderHealth,
@@ -83,13 +84,14 @@ function isChecking(
   const { counts, missing, unstable: settling = 0, isPaused = false } = health;
   const hasFailed = stop?.stage !== undefined && !BEFORE_RENDER.has(stop.stage);
   const needsUser = isPaused || status.allowedDrift !== undefined;
-  if (
-    !isUnderWay(phaseOf(release, renderRef)) ||
-    hasFailed ||
-    needsUser ||
-    counts.degraded + counts.unknown > 0
-  )
+  if (!isUnderWay(phaseOf(release, renderRef)) || needsUser || counts.degraded + counts.unknown > 0)
     return false;
+  const awaitsSignals = isHeldBySignals(release, renderRef);
+  if (awaitsSignals && !isPassingSignals(release, renderRef)) return false;
+  // The signals of a stranded version go on, whatever stops the wanted one.
+  if (awaitsSignals && health.reason === 'AllHealthy' && strandedVersion(status)?.renderRef === renderRef)
+    return true;
+  if (hasFailed) return false;
 
   // Each gate waits for `stableFor`. If a waiting commit could begin while the next wave starts, no version would ever pass.
   const startsNextWave = before === 'Checking' && now < (waveStartEnd(status) ?? 0);

@@ -1,4 +1,5 @@
 import type { AppliedReason, FailureStage, ReadyReason } from '../../api/conditions.ts';
+import type { ClosedWindow } from '../../api/releasePolicy.ts';
 
 /**
  * How a reconcile that stopped early continues:
@@ -21,6 +22,8 @@ export interface Stop {
   resume: Resume;
   /** UIDs of the objects of other Releases that it waits for. */
   awaited?: readonly string[] | undefined;
+  /** The policy that it waits for. */
+  window?: ClosedWindow | undefined;
   /** It may not read its source. */
   lacksRights?: boolean;
   /** Applied becomes False whatever the reason. */

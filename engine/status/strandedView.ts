@@ -55,6 +55,7 @@ const OF_WANTED_VERSION = [
   'replaced',
   'pin',
   'sync',
+  'window',
   'hungRender',
   'afterRestore',
   'awaited',

@@ -39,6 +39,7 @@ import type { Progress, RenderId } from './progress.ts';
 import type { Requests } from './syncRequests.ts';
 import { valueIn } from './update.ts';
 import { commandFieldsOf } from './versionValues.ts';
+import { isHeldBySignals } from '../signals/state.ts';
 
 type Fields<Name extends keyof ReleaseStatus> = { [Field in Name]: ReleaseStatus[Field] | undefined };
 
@@ -86,10 +87,12 @@ export function passedFieldsOf(
 }
 
 /** The version that passes in this reconcile: it was seen healthy, and nothing puts that in doubt. */
-export function passesNow({ status: before = {} }: Release, progress: Progress): RenderId | undefined {
+export function passesNow(release: Release, progress: Progress): RenderId | undefined {
+  const { status: before = {} } = release;
   const healthy = valueIn(progress.healthy);
   // An emergency edit may be all that keeps the render healthy.
   if (healthy === undefined || before.allowedDrift !== undefined) return undefined;
+  if (isHeldBySignals(release, healthy.renderRef)) return undefined;
   // A version that has crashed looks healthy between two crashes. It passes again only if its pods were checked for crashes in this
   // reconcile, which happens only for the render that the reconcile works on.
   const werePodsChecked = healthy.renderRef === progress.render?.renderRef;

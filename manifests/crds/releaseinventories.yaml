@@ -279,10 +279,11 @@ spec:
                             enum:
                               - Paused
                               - OnDelete
+                              - Guarded
                               - Settling
                               - NoMetrics
                               - NoEffect
-                            description: "Paused, OnDelete: it waits for a user, and its rollout has no deadline meanwhile. Settling: it only waits for `stableFor`. NoMetrics, NoEffect: it is Healthy, but the cluster does nothing with it."
+                            description: "Paused, OnDelete: it waits for a user, and its rollout has no deadline meanwhile. Guarded: the same for a Release that waits for a window or its signals. Settling: it only waits for `stableFor`. NoMetrics, NoEffect: it is Healthy, but the cluster does nothing with it."
                           since:
                             type: string
                             description: When the object entered this state.

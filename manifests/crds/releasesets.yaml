@@ -614,6 +614,12 @@ spec:
                                     description: The query.
                                     minLength: 1
                                     maxLength: 4096
+                                  absent:
+                                    type: string
+                                    enum:
+                                      - Inconclusive
+                                      - Zero
+                                    description: "What it means that there is no result. Inconclusive: the data is missing. Default: Inconclusive."
                                   scope:
                                     type: string
                                     enum:
@@ -642,12 +648,6 @@ spec:
                                         type: number
                                         description: A member with less is not checked.
                                     description: Members without enough traffic prove nothing, and are not checked.
-                                  absent:
-                                    type: string
-                                    enum:
-                                      - Inconclusive
-                                      - Zero
-                                    description: "What it means that a member has no result. Inconclusive: its data is missing. Default: Inconclusive."
                                 description: The result of a query, which is made every 30 seconds for all members together.
                                 x-kubernetes-validations:
                                   - rule: has(self.join) || (has(self.scope) && self.scope == 'Fleet')
@@ -719,7 +719,7 @@ spec:
                             enum:
                               - Allow
                               - Deny
-                            description: "Allow: members are updated only in such windows. Deny: never in this one. Required."
+                            description: "Allow: updates start only in such windows. Deny: never in this one. Required."
                           schedule:
                             type: string
                             description: When it begins, as five fields of cron, such as `0 9 * * 1-4`.
@@ -748,7 +748,7 @@ spec:
                             description: When it ends.
                             format: date-time
                             maxLength: 64
-                        description: A period in which members may be updated, or may not. It recurs by a schedule, or has fixed times.
+                        description: A period in which updates may start, or may not. It recurs by a schedule, or has fixed times.
                         x-kubernetes-validations:
                           - rule: has(self.kind) && has(self.schedule) == has(self.duration) && has(self.from) == has(self.to) && has(self.schedule) != has(self.from)
                             message: set kind, and either schedule and duration, or from and to

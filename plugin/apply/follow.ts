@@ -164,10 +164,10 @@ class Rollout {
   #hasSeenOwnStatus = false;
   #ended: RolloutView | undefined;
 
-  constructor(written: Begun, { controller }: Run, since: number, causes: Causes) {
+  constructor(written: Begun, { controller, endsAt }: Run, since: number, causes: Causes) {
     this.causes = causes;
     this.#written = written;
-    this.#follower = new RolloutFollower(written);
+    this.#follower = new RolloutFollower(written, endsAt);
     this.#controller = controller;
     this.#since = since;
     controller?.beforeRollback.set(storeKey(written.release), () => causes.readFinally());

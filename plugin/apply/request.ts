@@ -37,6 +37,8 @@ interface KnownInput {
   retries: boolean;
   /** Asks for new random values. */
   rerender: Rerender | undefined;
+  /** Why the version starts although windows are closed. */
+  bypass?: string | undefined;
 }
 
 /**
@@ -85,11 +87,12 @@ export async function storeAndRequest(session: Session, wanted: Wanted, known: K
     id: randomUUID(),
     force: known.retries,
     ...(known.rerender && { rerender: known.rerender }),
+    ...(known.bypass && { bypass: known.bypass }),
   };
   const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), request);
   // In a separate write, the request would come too late: the controller would first apply the new spec with an old revision.
   const isNeededWithSpec =
-    Boolean(known.rerender) || (!sameJson(spec, live?.spec) && needsFetch(release, known));
+    Boolean(known.rerender ?? known.bypass) || (!sameJson(spec, live?.spec) && needsFetch(release, known));
   if (isNeededWithSpec && 'write' in decision) {
     const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };
     const requested = { ...release, metadata: { ...metadata, annotations } };

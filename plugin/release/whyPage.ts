@@ -28,6 +28,7 @@ import {
 } from '../../client/why/whyReport.ts';
 import { isCausedBy } from '../../engine/summary/reasons.ts';
 import { gateOutcome } from '../../client/why/limit.ts';
+import { guardData, guardFields } from './guardFields.ts';
 
 /** The output of `release why -o json`: like the page, but with all objects and exact times. */
 export function whyData(report: WhyReport): Record<string, unknown> {
@@ -46,6 +47,7 @@ export function whyData(report: WhyReport): Record<string, unknown> {
     },
     ...(gate === undefined ? {} : { gate: gateData(gate) }),
     ...(hooks.length === 0 ? {} : { hooks }),
+    ...guardData(release),
     ...(strandedVersion(release.status) && { stranded: strandedVersion(release.status) }),
     ...(release.status?.unpruned && { unpruned: release.status.unpruned }),
     ...(report.warnings.length > 0 && { warnings: report.warnings }),
@@ -88,6 +90,7 @@ export function whyPage(report: WhyReport, page: Page): string[] {
       ...field(page, 'Cluster', clusterName(report.release)),
       ...field(page, 'Login', login && `last fetched with the shared login ${login}`),
       ...rolloutFields(report.release, page),
+      ...guardFields(report.release, page),
     ],
     report.warnings.flatMap((warning) =>
       warning.split(' – ').flatMap((line, at) => field(page, at === 0 ? 'Warning' : '', line, 'warn')),

@@ -19,12 +19,17 @@ export function describeUnexpected(
   release: Release,
   error: unknown,
 ): Pick<Failure<Release>, 'summary' | 'statusOf'> & { notifications: () => ReleaseNotification[] } {
-  const { now } = services;
+  const { now, notifier } = services;
   let notifications: ReleaseNotification[] = [];
   const notifiedOf = (current: Release, message: string): Pick<ReleaseStatus, 'notified' | 'commits'> => {
     const ready = { status: 'False', reason: UNEXPECTED_ERROR, message } as const;
     const conditions = withCondition([], 'Ready', ready, { now: timestamp(now()), generation: 0 });
-    const decided = withNotifications(current, { ...current.status, conditions }, now());
+    const decided = withNotifications(
+      current,
+      { ...current.status, conditions },
+      now(),
+      notifier.hasPolicyReceivers(current),
+    );
     ({ notifications } = decided);
     const { notified, commits } = decided.status;
     // A commit that was ready is not to blame: the error may be that of a later one.

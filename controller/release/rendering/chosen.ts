@@ -9,7 +9,7 @@ import { readEarlierStages } from './earlierStages.ts';
 import { stopped } from '../outcome/statusPatch.ts';
 import { renderSource } from './render.ts';
 import type { ReleaseRun } from '../../run/run.ts';
-import { type Choice, choose } from '../../../engine/promotion/choose.ts';
+import { type Choice, choose, mayStayBehind } from '../../../engine/promotion/choose.ts';
 import { headRevisionOf, releaseAt, type SeenRevision, sourcesIn } from '../../../engine/promotion/seen.ts';
 import { revertedBy } from '../../../engine/promotion/withdrawals.ts';
 import { asType } from '../../../engine/source/contentType.ts';
@@ -18,6 +18,7 @@ import { hasOwnRevisions } from '../../../engine/source/place.ts';
 import { digestIn, partsOf, withValuesRevision } from '../../../engine/source/revisions.ts';
 import { fetchAlone, type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipeline/fetch.ts';
 import { defined } from '../../../engine/objects/value.ts';
+import { hasOnlyBegunHooks } from '../../../engine/promotion/finishing.ts';
 
 /** The parts by which `fetchWhole` reads `spec.source` and `helm.valuesSource`. */
 export const HEAD_PARTS: readonly string[] = ['source', 'values'];
@@ -45,9 +46,12 @@ export async function fetchChosen(
   const around = {
     stages: await readEarlierStages(run, request),
     hasLaterStage: services.stages.hasLaterStage(release),
+    isWindowClosed:
+      hasOnlyBegunHooks(release) &&
+      (await services.policies.closureFor(release, services.now, run.signal)) !== undefined,
     request,
   };
-  if (around.stages.length === 0 && !around.hasLaterStage) {
+  if (!mayStayBehind(release, around)) {
     const content = await fetchWhole(release, fetcher, fetching);
     return {
       content,

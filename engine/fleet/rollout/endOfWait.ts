@@ -2,8 +2,7 @@
 import { timestamp } from '../../status/conditions.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
 import { type Look, soakMsOf, type StatusChange } from './look.ts';
-import { waveDeadlineOf } from './pause.ts';
-import { parseDuration } from '../../../api/duration.ts';
+import { waveDeadlineMsOf } from './pause.ts';
 
 const TIMED: ReadonlySet<string> = new Set(['Measurement', 'Update', 'Gate', 'Soak']);
 
@@ -19,7 +18,7 @@ export function withEndOfWait(look: Look, change: StatusChange): StatusChange {
   const leftMs =
     waiting.for === 'Soak'
       ? soakMsOf(look) - sinceMs(running, running.healthyFrom)
-      : (parseDuration(waveDeadlineOf(look)) ?? 0) - sinceMs(running, running.deadlineFrom);
+      : waveDeadlineMsOf(look) - sinceMs(running, running.deadlineFrom);
   const end = new Date(look.situation.now.getTime() + leftMs);
   const { until: before = '', for: awaited } = look.status.waiting ?? {};
   const { upMs, maxAgeMs } = look.situation;

@@ -29,7 +29,7 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
     if (member.skippedBy !== undefined || writes.length >= MAX_WRITES || known === undefined) continue;
     const update = updateOf.get(member.uid);
     if (update !== undefined && isCarried(update.record)) continue;
-    const begun = open && update && beginOf(member, update, open);
+    const begun = open && update && (beginOf(member, update, open) ?? bypassOf(member, update, open));
     if (begun !== undefined) {
       writes.push(begun);
       learned.set(member.key, { ...known, isContested: false, correctedAtMs: undefined });
@@ -78,6 +78,29 @@ function beginOf(member: Member, update: Update, rollout: FleetRollout): Write |
   const { version } = rollout.spec;
   const isForced = attempt > 1 || (isRetry(member, rollout) && isGivenUp(member));
   return { do: 'updateMember', member, change: { version, attempt: { id, isForced } } };
+}
+
+/**
+ * Lets a member pass its policies if a user with the verb bypass has expedited the rollout. Only a member that waits for a window gets
+ * this second request, since the ServiceAccount of the Fleet needs the verb for it too.
+ */
+function bypassOf(
+  member: Member,
+  { record }: Update,
+  { metadata, spec, status }: FleetRollout,
+): Write | undefined {
+  const id = attemptId(metadata.name, record.attempt ?? 0);
+  const isFrozen =
+    record.state === 'Scheduled' && member.attempt === id && member.isTaken && member.awaitsWindow === true;
+  if (
+    status?.state !== 'Running' ||
+    status.bypassesWindows !== true ||
+    !isFrozen ||
+    member.hasBypass === true
+  )
+    return undefined;
+  const attempt = { id, isForced: false, bypass: `the rollout ${metadata.name} is expedited` };
+  return { do: 'updateMember', member, change: { version: spec.version, attempt } };
 }
 
 /** Such a Release starts over with the same render only if it is forced, which skips its dry run. */

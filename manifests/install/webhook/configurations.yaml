@@ -28,6 +28,7 @@ webhooks:
           - fleets
           - fleetactions
           - releasesets
+          - releasepolicies
         operations:
           - CREATE
           - UPDATE

@@ -18,11 +18,14 @@ import { useConvoy } from '../plugin/plugin.ts';
 import { expectRecorded } from './recorded.ts';
 import { defineKind } from '../../support/customKinds.ts';
 import { chartArchive, hookObject } from '../../sources/chart.ts';
+import { FakePrometheus, oneSignal } from '../../prometheus/fake.ts';
+import { createPolicy, denyFor } from '../../support/policies.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
 const convoy = useConvoy(cluster);
-useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources']);
+const prometheus = FakePrometheus.use();
+useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources', prometheus.flag]);
 
 const at = (name = 'shop') => ({ namespace: namespace(), name });
 const core = (path: string) => `/api/v1/namespaces/${namespace()}/${path}`;
@@ -218,6 +221,27 @@ const CAUSES: Readonly<Record<ProblemReason, () => Promise<unknown>>> = {
     await create('', { source }, 'staging');
     await waitForReady(cluster.api, at('staging'), 'Progressing');
     await create('', { source, syncPolicy: { promoteFrom: [{ name: 'staging' }] } });
+  },
+  WaitingForWindow: async () => {
+    await healthy(SETTINGS);
+    await createPolicy(cluster.api, namespace(), 'freeze', { windows: [denyFor(7_200)] });
+    await change({ source: { inline: DEBUG } });
+  },
+  WaitingForSignals: () => create(SETTINGS, { healthAssessment: oneSignal('5m') }),
+  WaitingForVerdict: async () => {
+    await create(SETTINGS, { healthAssessment: oneSignal('5m') });
+    await expect.poll(why).toContain('it holds so far');
+    await change({ source: { inline: DEBUG } });
+  },
+  SignalsUndecided: async () => {
+    prometheus.answer();
+    await create(SETTINGS, { healthAssessment: oneSignal('1s') });
+  },
+  SignalFailed: async () => {
+    prometheus.answer();
+    await create(SETTINGS, { healthAssessment: oneSignal('3s') });
+    await expect.poll(why).toContain('no data');
+    prometheus.answer(0.82);
   },
   WaitingForHook: () => create(SETTINGS, { lifecycleHooks: { preSync: [{ name: 'migrate', job: SLOW }] } }),
   WaitingForStage: () =>

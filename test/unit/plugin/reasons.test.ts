@@ -23,6 +23,8 @@ WaitingForStage        running      running      progressing  Pending      -    
 WaitingForClusterWave  running      running      progressing  Pending      -            warn
 WaitingForDependency   running      running      progressing  Pending      -            warn
 WaitingForPromotion    running      running      progressing  Pending      -            warn
+WaitingForWindow       running      running      progressing  Pending      -            warn
+WaitingForVerdict      running      running      progressing  Pending      -            warn
 WaitingForSync         running      running      progressing  Pending      -            warn
 WaitingForHook         running      running      progressing  Pending      -            warn
 ClusterWaveFailed      failed       failed       failed       Failed       -            bad
@@ -48,6 +50,9 @@ ClusterUnavailable     failed       failed       progressing  -            -    
 PruneFailed            failed       failed       failed       Failed       -            bad
 PruneUndecided         failed       failed       progressing  Pending      -            warn
 HooksNeeded            failed       failed       progressing  Pending      -            warn
+WaitingForSignals      running      running      progressing  Pending      -            warn
+SignalsUndecided       failed       failed       failed       Failed       -            bad
+SignalFailed           failed       failed       failed       Failed       now          bad
 Suspended              running      running      progressing  -            -            warn
 UnexpectedError        failed       failed       failed       Failed       -            bad
 `;

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { PrometheusClient } from '../../../../controller/fleet/prometheus.ts';
+import { PrometheusClient } from '../../../../controller/prometheus/client.ts';
 import { Queries } from '../../../../controller/fleet/queries.ts';
 import { parseOptions } from '../../../../controller/options.ts';
 import { testFolder } from '../../../sources/standIn.ts';

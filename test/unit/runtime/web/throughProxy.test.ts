@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { PrometheusClient } from '../../../../controller/fleet/prometheus.ts';
+import { PrometheusClient } from '../../../../controller/prometheus/client.ts';
 import { connect } from '../../../../kube/config/config.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { rulesOf } from '../../../../api/notifications.ts';

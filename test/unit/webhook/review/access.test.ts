@@ -63,7 +63,7 @@ async function answerTo(asked: ReviewedRequest, grants: readonly string[] | unde
       named: () => undefined,
       recordedMembers: () => undefined,
     },
-    ...{ access: accessWith(grants), now: () => NOW, controllerUsers: [] },
+    ...{ access: accessWith(grants), now: () => NOW, controllerUsers: [], ownNamespace: 'convoy-system' },
   });
   return JSON.stringify(decision);
 }

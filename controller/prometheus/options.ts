@@ -1,15 +1,19 @@
 import { UsageError, type FlagValues } from '../../runtime/program/flags.ts';
-import type { PrometheusServer } from './prometheus.ts';
+import type { PrometheusServer } from './client.ts';
+import { NAMESPACE_ENTRY } from '../../api/namespaceList.ts';
 
 export const PROMETHEUS_FLAGS = {
   prometheus: { type: 'string', multiple: true },
   'prometheus-token-file': { type: 'string', multiple: true },
   'prometheus-header': { type: 'string', multiple: true },
+  'prometheus-namespaces': { type: 'string', multiple: true },
 } as const;
 
 export const PROMETHEUS_USAGE = `  --prometheus NAME=URL
-                       a Prometheus server that signals of Fleets can name (repeatable); the URL may contain
-                       USER:PASSWORD@; everyone who can write Fleets can query it
+                       a Prometheus server that signals of Releases and Fleets can name (repeatable); the URL may contain
+                       USER:PASSWORD@
+  --prometheus-namespaces NAME=NAMESPACE,PREFIX*
+                       the namespaces that may query that server (default: all)
   --prometheus-token-file NAME=FILE
                        a file with the bearer token for that server
   --prometheus-header NAME=HEADER:VALUE
@@ -42,6 +46,13 @@ export function prometheusServersOf(
     if (server === undefined)
       throw new UsageError('--prometheus-header: it takes NAME=HEADER:VALUE, with a NAME of --prometheus');
     server.headers = { ...server.headers, [header.toLowerCase()]: value };
+  }
+  for (const text of values['prometheus-namespaces'] ?? []) {
+    const [, name = '', list = ''] = /^([^=]+)=(.+)$/.exec(text) ?? [];
+    const [server, namespaces] = [servers.get(name), list.split(',')];
+    if (server === undefined || !namespaces.every((entry) => new RegExp(NAMESPACE_ENTRY).test(entry)))
+      throw new UsageError('--prometheus-namespaces: it takes NAME=shop,team-*, with a NAME of --prometheus');
+    server.namespaces = [...(server.namespaces ?? []), ...namespaces];
   }
   return servers;
 }

@@ -4,6 +4,7 @@ import { exchange } from '../../runtime/web/exchange.ts';
 import { basicLoginOf } from '../../runtime/web/proxy.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
 import { jsonObjectIn } from '../../api/json.ts';
+import { listsNamespace } from '../../api/namespaceList.ts';
 
 const TIMEOUT_MS = 10_000;
 const MAX_BYTES = 32 * 1024 * 1024;
@@ -14,6 +15,21 @@ export interface PrometheusServer {
   /** Read for each query, since tokens are rotated. */
   tokenFile?: string | undefined;
   headers?: Readonly<Record<string, string>>;
+  /** Those whose Releases and Fleets may ask it. Default: all. */
+  namespaces?: readonly string[];
+}
+
+/** Why a Release or Fleet of this namespace cannot ask the server; undefined if it can. */
+export function whyUnusable(
+  servers: ReadonlyMap<string, PrometheusServer>,
+  name: string,
+  namespace: string,
+): string | undefined {
+  const server = servers.get(name);
+  if (server === undefined)
+    return `the controller does not know the Prometheus server ${name}: start it with --prometheus ${name}=URL`;
+  if (listsNamespace(server.namespaces ?? ['*'], namespace)) return undefined;
+  return `the namespace ${namespace} may not ask the Prometheus server ${name}: add it to --prometheus-namespaces`;
 }
 
 interface QueryAnswer {
@@ -31,8 +47,8 @@ export class PrometheusClient {
   /** When each server that has asked for a pause may be asked again. */
   readonly #quietUntilMs = new Map<string, number>();
 
-  /** @returns `data` of a complete answer @throws Error without credentials in its message */
-  async query(server: PrometheusServer, query: string, signal: AbortSignal): Promise<unknown> {
+  /** @param at default: now @returns `data` of a complete answer @throws Error without credentials in its message */
+  async query(server: PrometheusServer, query: string, signal: AbortSignal, at?: Date): Promise<unknown> {
     const waitMs = (this.#quietUntilMs.get(server.url) ?? 0) - performance.now();
     if (waitMs > 0)
       throw new Error(`it has asked for a pause, which lasts ${Math.ceil(waitMs / 1000)}s more`);
@@ -42,7 +58,7 @@ export class PrometheusClient {
       method: 'POST',
       url,
       headers: { 'content-type': 'application/x-www-form-urlencoded', ...(await headersOf(server)) },
-      body: Buffer.from(new URLSearchParams({ query }).toString()),
+      body: Buffer.from(new URLSearchParams({ query, ...(at && { time: at.toISOString() }) }).toString()),
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
       maxBytes: MAX_BYTES,
     });
