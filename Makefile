@@ -146,6 +146,9 @@ bench-local: build kubernetes tools #- apply --local beside helm upgrade --insta
 bench-growth: build kubernetes tools #- each command, the webhook and the controller on inputs of many shapes, and on ten times as much (BENCH_ONLY=secrets,set)
 	@node test/bench/growth.ts
 
+bench-policy: build kubernetes #- 1,000 Releases with signals under one policy: requests and queries at rest, and the first start when its window opens
+	@node test/bench/policy.ts
+
 bench-prune: build kubernetes #- 200 Releases on one repository: the requests of a commit, and the time of a prune
 	@node test/bench/prune.ts
 

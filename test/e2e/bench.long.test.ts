@@ -142,3 +142,10 @@ test('The dashboard benchmark measures both pages, which stay small and send no 
     details: { results: { releases: quiet, events: small, members: small, fleet: quiet } },
   });
 });
+
+test('The policy benchmark measures Releases at rest, in a closed window, and when that opens', async () => {
+  const result = await short('policy.ts', { BENCH_RELEASES: '10', BENCH_SECONDS: '2' });
+  const none = { requests: 0, queries: 0 };
+  expect(result).toMatchObject({ name: 'policy', unit: 'ms', details: { atRest: none, waiting: none } });
+  expect(result.value).toBeGreaterThanOrEqual(0);
+});

@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { afterAll, beforeAll, beforeEach } from 'vitest';
 
 /** Stands in for Prometheus. It gives each query the same series, and remembers the past. */
 export class FakePrometheus {
@@ -28,19 +27,19 @@ export class FakePrometheus {
     });
   });
 
-  /** Starts it for the tests of a file. Call it before the controller is started. Each test begins with the value 0. */
-  static use(): FakePrometheus {
-    const prometheus = new FakePrometheus();
-    beforeAll(() => once(prometheus.#server.listen(0, '127.0.0.1'), 'listening').then(() => undefined));
-    beforeEach(() => {
-      prometheus.#history = [];
-      prometheus.answer(0);
-    });
-    afterAll(() => {
-      prometheus.#server.closeAllConnections();
-      prometheus.#server.close();
-    });
-    return prometheus;
+  async start(): Promise<void> {
+    await once(this.#server.listen(0, '127.0.0.1'), 'listening');
+  }
+
+  stop(): void {
+    this.#server.closeAllConnections();
+    this.#server.close();
+  }
+
+  /** Forgets the past. The value is then 0. */
+  reset(): void {
+    this.#history = [];
+    this.answer(0);
   }
 
   /** The flag with which a controller knows it as `main`. */

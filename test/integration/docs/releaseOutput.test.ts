@@ -18,13 +18,14 @@ import { useConvoy } from '../plugin/plugin.ts';
 import { expectRecorded } from './recorded.ts';
 import { defineKind } from '../../support/customKinds.ts';
 import { chartArchive, hookObject } from '../../sources/chart.ts';
-import { FakePrometheus, oneSignal } from '../../prometheus/fake.ts';
+import { oneSignal } from '../../prometheus/fake.ts';
+import { useFakePrometheus } from '../../prometheus/useFake.ts';
 import { createPolicy, denyFor } from '../../support/policies.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
 const convoy = useConvoy(cluster);
-const prometheus = FakePrometheus.use();
+const prometheus = useFakePrometheus();
 useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources', prometheus.flag]);
 
 const at = (name = 'shop') => ({ namespace: namespace(), name });
