@@ -11,7 +11,7 @@ import { isStoredAs, revisionNameOf } from '../../engine/revisions/revision.ts';
 import { applicationsIn } from '../../engine/sets/applications.ts';
 import { type Stored, versionsInUse, viewOf } from '../../engine/sets/members.ts';
 import { type Move, movesOf } from '../../engine/sets/moves.ts';
-import { namesIn } from '../../engine/sets/record.ts';
+import { namesIn } from '../../engine/sets/state.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import { isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
@@ -39,7 +39,7 @@ export async function foresee(client: KubeClient, command: Command, now: Date): 
   );
   const { commanded } = (stored && viewOf(command.fleet, live, stored)) ?? {};
   if (commanded === undefined) return { moves: atMost(command, live), isExact: false };
-  const { good, changes } = commanded.ledger;
+  const { good, changes } = commanded.state;
   const applicationOf = applicationsIn(good);
   const applications = new Map([
     ...Array.from(good, ([name, release]) => [name, applicationOf(release)] as const),

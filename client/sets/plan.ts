@@ -2,6 +2,7 @@ import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
+import { isSameContent, nameOf } from '../../engine/sets/content.ts';
 import { decideSet } from '../../engine/sets/decide.ts';
 import { isProtected } from '../../engine/sets/prune.ts';
 import { written } from '../../engine/revisions/revision.ts';
@@ -15,8 +16,6 @@ import { type FetchSession, withDownloads } from '../render/fetchContent.ts';
 import type { Session } from '../session/session.ts';
 import { wavesOfSet } from './waves.ts';
 import { accountFor } from '../../engine/sets/firstWave.ts';
-import { nameOf } from '../../engine/sets/situation.ts';
-import { isSameContent } from '../../engine/sets/record.ts';
 
 /** What a set would do now, with the names of the Releases. */
 export interface SetPlan {

@@ -3,7 +3,7 @@ import { RESOURCES } from '../../api/group.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
-import type { SetSituation } from '../../engine/sets/situation.ts';
+import type { SetInput } from '../../engine/sets/input.ts';
 import { currentRollout, type Observation } from '../../engine/fleet/state/situation.ts';
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
 import { fleetMessage } from '../../engine/notifications/messages.ts';
@@ -154,7 +154,7 @@ export class Fleets {
   }
 
   /** The rollout and the actions of a Fleet; undefined while one watch may be ahead of another. */
-  courseOf(fleet: Fleet): Pick<SetSituation, 'rollout' | 'actions'> | undefined {
+  courseOf(fleet: Fleet): Pick<SetInput, 'rollout' | 'actions'> | undefined {
     if (!this.#hasLists() || this.#known.get(storeKey(fleet))?.written.areSeen === false) return undefined;
     const { rollouts, actions } = this.#records.of(fleet);
     return { rollout: currentRollout({ fleet, rollouts }), actions };

@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { ReleaseSet } from '../../api/set.ts';
 import { packRender, RENDER_SECRET_TYPE, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { revisionIn } from '../../apply/stored/setSecrets.ts';
-import type { Revisions } from '../../engine/sets/situation.ts';
+import type { Revisions } from '../../engine/sets/input.ts';
 import { isStoredAs, renderOf, type Revision } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { Log } from '../../runtime/program/log.ts';

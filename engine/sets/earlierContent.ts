@@ -2,7 +2,7 @@ import { SET_DIGEST } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { isMap, omit, sameJson } from '../objects/value.ts';
 import { digestOf, type Revision, withDigest } from '../revisions/revision.ts';
-import { isSameContent } from './record.ts';
+import { isSameContent } from './content.ts';
 
 const UNKNOWN = Symbol('the other Releases do not tell');
 

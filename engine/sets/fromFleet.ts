@@ -1,48 +1,46 @@
+// Makes the state of a set that has lost its record from its Fleet. The last completed revision is known-good, and what the Fleet's
+// declared revision has beyond that is a change.
+//
+// Example: the Secret with the record is deleted while r2 soaks in staging, and r1 is completed. The new state has r1 as known-good, and a
+// plan for r2 with the same first wave. So the rollout continues.
 import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Release } from '../../api/release.ts';
 import { asGenerated, digestOf, type Revision, revisionNameOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
+import { digestsOf, isSameContent, nameOf } from './content.ts';
 import { firstWaveOf } from './firstWave.ts';
 import { goBack } from './goBack.ts';
-import { type Change, digestsOf, isSameContent, type Ledger } from './record.ts';
-import { nameOf, outcomeOf, type SetFacts } from './situation.ts';
+import type { SetFacts } from './input.ts';
+import { isReady } from './releaseHealth.ts';
+import type { SetState } from './state.ts';
+import { planned, queued } from './transitions.ts';
 
-/** Without a record, the last completed revision is good, and what differs from it is a change. The rollout of the Fleet continues. */
 export function fromFleet(
   facts: SetFacts,
   { fleet, declared }: { fleet: Fleet; declared: Revision },
-  empty: Ledger,
-): Ledger {
-  const { live, revisions } = facts;
-  const { currentVersion, completedVersions = [], hold } = fleet.status ?? {};
-  const good = new Map(revisions.get(currentVersion ?? '')?.releases);
-  for (const [name, release] of live) {
-    const isTried =
-      release.metadata.annotations?.[FLEET_ATTEMPT] !== undefined &&
-      !completedVersions.includes(revisionNameOf(release) ?? '');
-    if (!good.has(name) && !isTried && digestOf(release) !== undefined && outcomeOf(release) === 'ready')
-      good.set(name, asGenerated(release));
-  }
+  empty: SetState,
+): SetState {
+  const { live } = facts;
   const { version } = declared;
+  const good = knownGoodContent(facts, fleet);
+  const isPending = (wanted: Release): boolean =>
+    !isSameContent(wanted, good.get(nameOf(wanted))) || !isSameContent(wanted, live.get(nameOf(wanted)));
+  const isUpdated = (wanted: Release): boolean => isSameContent(wanted, live.get(nameOf(wanted)));
+
   const existing = [...declared.releases.values()].filter((wanted) => live.has(nameOf(wanted)));
-  const differs = (wanted: Release): boolean =>
-    [good, live].some((known) => !isSameContent(wanted, known.get(nameOf(wanted))));
-  const written = existing.filter(
-    (one) => differs(one) || revisionNameOf(live.get(nameOf(one)) ?? one) === version,
+  const inRollout = existing.filter(
+    (wanted) => isPending(wanted) || revisionNameOf(live.get(nameOf(wanted)) ?? wanted) === version,
   );
-  const canary = firstWaveOf(facts, written, (one) => isSameContent(one, live.get(nameOf(one))));
+  const canary = firstWaveOf(facts, inRollout, isUpdated);
   const changes = [...Map.groupBy(existing, applicationsIn(declared.releases))]
-    .filter(([, own]) => own.some(differs))
-    .map(([name, own]): Change => ({
-      name,
-      kind: 'Content',
-      state: 'Open',
-      wanted: digestsOf(own),
-      plan: version,
-      canary,
-    }));
-  const releases = (written.length > 0 ? written : existing).map(nameOf);
+    .filter(([, releases]) => releases.some(isPending))
+    .map(([name, releases]) =>
+      planned(queued({ name, kind: 'Content', wanted: digestsOf(releases), canary }), version),
+    );
+
+  // A Fleet without members would never record that its rollout is over.
+  const releases = (inRollout.length > 0 ? inRollout : existing).map(nameOf);
   const plan = {
     version,
     changes: changes.length,
@@ -53,8 +51,23 @@ export function fromFleet(
     deleted: [],
     canary,
   };
-  const ledger = { ...empty, good, changes, plans: [plan] };
+  const state = { ...empty, good, changes, plans: [plan] };
+  const { hold } = fleet.status ?? {};
   return hold === undefined
-    ? ledger
-    : goBack(facts, ledger, { version: hold.version, why: `the Fleet was set to ${hold.version}` });
+    ? state
+    : goBack(facts, state, { version: hold.version, why: `the Fleet was set to ${hold.version}` });
+}
+
+/** The last completed revision, and each ready Release that it lacks, unless an unfinished rollout has written that. */
+function knownGoodContent({ live, revisions }: SetFacts, { status }: Fleet): Map<string, Release> {
+  const { currentVersion, completedVersions = [] } = status ?? {};
+  const good = new Map(revisions.get(currentVersion ?? '')?.releases);
+  for (const [name, release] of live) {
+    const isFromUnfinishedRollout =
+      release.metadata.annotations?.[FLEET_ATTEMPT] !== undefined &&
+      !completedVersions.includes(revisionNameOf(release) ?? '');
+    if (!good.has(name) && !isFromUnfinishedRollout && digestOf(release) !== undefined && isReady(release))
+      good.set(name, asGenerated(release));
+  }
+  return good;
 }

@@ -1,24 +1,29 @@
-// Which Releases a command changes, from which commit to which.
-import type { FleetActionSpec } from '../../api/fleet/action.ts';
+// Lists the Releases that a command on the Fleet of a set changes, each from which commit to which.
+//
+// Example: web-staging and web-prod run 4e8d206, and their change to 1ba436d is held. For `fleet resume --application web`, the moves are
+// `web-staging: 4e8d206 → 1ba436d` and the same for web-prod. The dashboard shows them before the command, and the Fleet in its answer.
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Release } from '../../api/release.ts';
 import { digestOf, originIn, revisionNameOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
-import { contentAt } from './goBack.ts';
-import { reachOf, returningIn } from './reach.ts';
-import { type Change, isHeld, isSameContent, type Ledger } from './record.ts';
-import { isLeftOut, type Revisions } from './situation.ts';
+import { type Digests, digestsOf, isSameContent, nameOf } from './content.ts';
+import { contentAt } from './contentAt.ts';
+import {
+  type Command,
+  type CommandContext,
+  type Effect,
+  interpretCommand,
+  type Taken,
+} from './interpretCommand.ts';
+import { isLeftOut } from './releaseHealth.ts';
+import { isInPlan, isOpen } from './state.ts';
 
 /** A set, as its Fleet sees it at a command. */
-export interface Commanded {
+export interface Commanded extends Omit<CommandContext, 'now'> {
   fleet: Fleet;
-  spec: Fleet['spec'];
-  live: ReadonlyMap<string, Release>;
-  ledger: Ledger;
-  revisions: Revisions;
-  /** The version of the Fleet's rollout. `isOver`: the set is about to want another one. `isReplaced`: that, or it holds a change of it. */
-  version: string | undefined;
+  /** The set is about to give the Fleet another version. */
   isOver: boolean;
+  /** The rollout cannot go on: it is over, or the set holds one of its changes. */
   isReplaced: boolean;
   /** The last resume or expedite for which the set has asked its sources, by UID; undefined if none has to wait for that. */
   read: { for: string; hasAnswer: boolean } | undefined;
@@ -34,67 +39,83 @@ export interface Move {
   text: string;
 }
 
-/** The Releases that a command changes. For one that only lets the rollout go on, or stops it, those that the rollout has yet to change. */
-export function movesOf(set: Commanded, spec: FleetActionSpec, now: Date): Move[] {
-  return spec.verb === 'SetVersion' ? movesOfVersion(set, spec) : movesOfChanges(set, spec, now);
+export function movesOf(set: Commanded, command: Command, now: Date): Move[] {
+  const effect = interpretCommand(command, { ...set, now });
+  const { hold } = set.fleet.status ?? {};
+  switch (effect.is) {
+    case 'GoBack':
+      return movesToRevision(set, effect.version, effect.application);
+    case 'EndPause':
+    case 'Retry':
+    case 'Expedite': {
+      const isForRolloutOfUser =
+        hold !== undefined && command.application === undefined && effect.taken.size === 0;
+      if (isForRolloutOfUser) return movesToRevision(set, hold.version, undefined);
+      // Several commits can have the same content for a Release. A new rollout takes the latest.
+      const preferred = set.isOver || command.application !== undefined ? set.generated : set.version;
+      return movesToDigests(set, digestsAfter(set, effect), preferred);
+    }
+    // A command that stops the rollout or lets it go on is about the Releases that the rollout has yet to change.
+    case 'Stop':
+    case 'Reopen':
+    case 'None':
+      return movesOf(set, { ...command, verb: 'Resume' }, now);
+  }
 }
 
-/** The Releases that `set-version` changes. */
-export function movesOfVersion(
-  set: Commanded,
-  { version = '', application }: Partial<FleetActionSpec>,
-): Move[] {
-  const { ledger, live, revisions } = set;
-  const revision = revisions.get(version);
-  const content = revision === undefined ? new Map<string, Release>() : contentAt(set, ledger.good, revision);
+/** The contents that Releases get after a resume or an expedite. */
+function digestsAfter(
+  { state, isOver, version }: Commanded,
+  effect: Extract<Effect, { taken: Taken }>,
+): Digests {
+  const taken = [...effect.taken.values()].flat();
+  if (effect.is === 'Expedite')
+    return [
+      ...taken,
+      ...digestsOf([...effect.returning.keys()].flatMap((name) => state.good.get(name) ?? [])),
+    ];
+  if (taken.length > 0) return taken;
+  const goingOn = state.changes.filter((change) => isOpen(change) && (isOver || isInPlan(change, version)));
+  return goingOn.flatMap(({ wanted }) => wanted);
+}
+
+/** The Releases that `set-version` changes, in one application or in all. */
+export function movesToRevision(set: Commanded, version: string, application: string | undefined): Move[] {
+  const revision = set.revisions.get(version);
+  if (revision === undefined) return [];
+  const content = contentAt(set, set.state.good, revision);
   const applicationOf = applicationsIn(content);
-  return [...content].flatMap(([name, next]) =>
-    live.has(name) && (application === undefined || application === applicationOf(next))
-      ? moveOf(set, name, { next, version })
-      : [],
-  );
+  return [...content.values()]
+    .filter((next) => set.live.has(nameOf(next)))
+    .filter((next) => application === undefined || applicationOf(next) === application)
+    .flatMap((next) => moveOf(set, next, version) ?? []);
 }
 
-function movesOfChanges(set: Commanded, spec: FleetActionSpec, now: Date): Move[] {
-  const { fleet, ledger, revisions, version } = set;
-  const reach = reachOf(spec, ledger, { ...set, now });
-  const { hold } = fleet.status ?? {};
-  if (hold !== undefined && spec.application === undefined && reach.size === 0)
-    return movesOfVersion(set, { version: hold.version });
-  const isGoingOn = (one: Change): boolean => !isHeld(one) && (set.isOver || one.plan === version);
-  const taken =
-    reach.size > 0 || spec.verb === 'Expedite'
-      ? [...reach.values()]
-      : ledger.changes.filter(isGoingOn).map(({ wanted }) => wanted);
-  const returning = spec.verb === 'Expedite' ? [...returningIn(ledger, spec.application).keys()] : [];
-  const wanted = new Map([
-    ...taken.flat(),
-    ...returning.map((name) => [name, digestOf(ledger.good.get(name)) ?? ''] as const),
-  ]);
-  // Several commits can have the same content for a Release. A new rollout takes the latest.
-  const preferred = set.isOver || spec.application !== undefined ? set.generated : version;
-  const candidates = [revisions.get(preferred ?? ''), ...revisions.values()];
-  return [...wanted].flatMap(([name, digest]) => {
-    if (digest === '') return set.live.has(name) ? { release: name, text: 'is deleted' } : [];
-    const from = candidates.find((one) => digestOf(one?.releases.get(name)) === digest);
-    const next = from?.releases.get(name);
-    return from === undefined || next === undefined ? [] : moveOf(set, name, { next, version: from.version });
+/** @param preferred the revision that names a content, if several have it */
+function movesToDigests(set: Commanded, digests: Digests, preferred: string | undefined): Move[] {
+  const revisions = [set.revisions.get(preferred ?? '') ?? [], ...set.revisions.values()].flat();
+  return [...new Map(digests)].flatMap(([name, digest]) => {
+    const isDeletion = digest === '';
+    if (isDeletion) return set.live.has(name) ? { release: name, text: 'is deleted' } : [];
+    const revision = revisions.find(({ releases }) => digestOf(releases.get(name)) === digest);
+    const next = revision?.releases.get(name);
+    if (revision === undefined || next === undefined) return [];
+    return moveOf(set, next, revision.version) ?? [];
   });
 }
 
-function moveOf(
-  { live }: Commanded,
-  name: string,
-  { next, version }: { next: Release; version: string },
-): Move[] {
+/** @returns undefined if the Release has that content already */
+function moveOf({ live }: Commanded, next: Release, version: string): Move | undefined {
+  const name = nameOf(next);
   const release = live.get(name);
   if (release === undefined)
-    return [{ release: name, text: `is created at ${pinsOf(next) ?? originIn(version)}` }];
-  if (isSameContent(release, next)) return [];
-  const [from, to] =
-    pinsOf(release) === pinsOf(next) ? [revisionNameOf(release), version] : [pinsOf(release), pinsOf(next)];
+    return { release: name, text: `is created at ${pinsOf(next) ?? originIn(version)}` };
+  if (isSameContent(release, next)) return undefined;
+  const hasSamePins = pinsOf(release) === pinsOf(next);
+  const from = (hasSamePins ? revisionNameOf(release) : pinsOf(release)) ?? 'its own source';
+  const to = (hasSamePins ? undefined : pinsOf(next)) ?? version;
   const note = isLeftOut(release) ? ', when it is no longer pinned or suspended' : '';
-  return [{ release: name, text: `${from ?? 'its own source'} → ${to ?? version}${note}` }];
+  return { release: name, text: `${from} → ${to}${note}` };
 }
 
 /** The commits, versions or digests at which a set has pinned its sources. If they stay, only the revisions tell two contents apart. */

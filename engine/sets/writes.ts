@@ -1,110 +1,153 @@
+// Decides what a set writes into its Releases itself, beside its Fleet. None of it needs a proof: it is known-good content, content that the
+// Release has had, or the first wave of an install.
+//
+// Example: a change has reached web-staging, and a `git revert` withdraws it. The set gives web-staging its known-good content at once,
+// without a rollout. If somebody deletes web-prod or edits it by hand, the set restores what it had.
 import { SET_UNVERIFIED } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
-import { withSync } from '../members/set.ts';
-import { digestOf, isEdited, type Revision, revisionNameOf, written } from '../revisions/revision.ts';
-import { installedFirst } from './arrivals.ts';
-import { withLiveCommits } from './lostCommits.ts';
 import { isActive } from '../fleet/state/situation.ts';
-import { goingBack, isHeld, isSameContent, type Ledger } from './record.ts';
-import { isLeftOut, nameOf, type SetFacts } from './situation.ts';
-import { closureAt } from '../time/windows.ts';
+import { withSync } from '../members/set.ts';
 import { policyOf } from '../objects/policy.ts';
+import { digestOf, isEdited, type Revision, revisionNameOf, written } from '../revisions/revision.ts';
+import { closureAt } from '../time/windows.ts';
+import { installedFirst } from './arrivals.ts';
+import { isSameContent, nameOf } from './content.ts';
 import { onlyGainsPins } from './firstPins.ts';
+import type { SetFacts } from './input.ts';
+import { withLiveCommits } from './lostCommits.ts';
+import { isLeftOut } from './releaseHealth.ts';
+import { isOpen, revertingReleases, type SetState } from './state.ts';
 
-// What the set writes itself, beside its Fleet. None of it needs a proof: it is good content, or content that the Release has had, or the
-// first wave of an install.
-
-interface Sources {
+/** The revisions of this decision, which may not be stored yet. */
+interface NewRevisions {
   generated: Revision;
   good: Revision;
 }
 
-export function directWrites(facts: SetFacts, ledger: Ledger, sources: Sources): Release[] {
-  const { live, latest, fleet, isFrozen = false } = facts;
-  const leaving = goingBack(ledger);
-  const installing = new Set(
-    ledger.changes.flatMap((one) =>
-      one.kind === 'Install' && !isHeld(one) ? installedFirst(facts, one).map(nameOf) : [],
-    ),
-  );
-  const returning = new Set(closureFor(facts, ledger) === undefined ? ledger.returning : ledger.bypassing);
-  const { hold } = fleet?.status ?? {};
-  const isFleetGoingBack =
-    hold !== undefined && (facts.rollout?.status?.state === undefined || isActive(facts.rollout));
-
-  const writeFor = (name: string): Release[] => {
-    const [release, wanted, good] = [live.get(name), latest.releases.get(name), ledger.good.get(name)];
-    const give = (content: Release | undefined): Release[] => given(facts, sources, { release, content });
-    if (release?.metadata.deletionTimestamp !== undefined) return [];
-    const takes = (content: Release | undefined): boolean =>
-      content !== undefined &&
-      release !== undefined &&
-      !isLeftOut(release) &&
-      !isSameContent(release, content);
-    if (leaving.has(name) && !isFleetGoingBack && takes(good)) return give(good);
-    if (isFrozen || wanted === undefined) return [];
-    if (returning.has(name) && !isFleetGoingBack && takes(good)) return give(good);
-    if (installing.has(name) && (release === undefined || takes(wanted))) return give(wanted);
-    if (release === undefined)
-      return give((leaving.has(name) ? undefined : storedFor(facts, facts.deleted?.get(name), good)) ?? good);
-    return digestOf(release) === undefined && takes(good) ? give(good) : corrected(facts, release, good);
-  };
-  return [...new Set([...latest.releases.keys(), ...leaving])].flatMap(writeFor);
+/** The names of the Releases that have a reason to be written. */
+interface Reasons {
+  /** `fleet set-version` takes them back. */
+  reverting: ReadonlySet<string>;
+  /** The source has taken them back, and the windows allow it. */
+  returning: ReadonlySet<string>;
+  /** They are in the first wave of an install. */
+  installing: ReadonlySet<string>;
+  /** The Fleet is taking Releases back itself, wave by wave, so the set must not overtake it. */
+  isFleetGoingBack: boolean;
 }
 
-/** The closed window that keeps Releases from returning to their good content. */
+export function directWrites(facts: SetFacts, state: SetState, revisions: NewRevisions): Release[] {
+  const { fleet, rollout, latest, live } = facts;
+  const installs = state.changes.filter((change) => change.kind === 'Install' && isOpen(change));
+  const reasons = {
+    reverting: revertingReleases(state.changes),
+    returning: new Set(closureFor(facts, state) === undefined ? state.returning : state.bypassing),
+    installing: new Set(installs.flatMap((change) => installedFirst(facts, change).map(nameOf))),
+    isFleetGoingBack:
+      fleet?.status?.hold !== undefined && (rollout?.status?.state === undefined || isActive(rollout)),
+  };
+  return [...new Set([...latest.releases.keys(), ...reasons.reverting])].flatMap((name) => {
+    const release = live.get(name);
+    const good = state.good.get(name);
+    const content =
+      release === undefined
+        ? contentForMissing(facts, reasons, name, good)
+        : contentForLive(facts, reasons, release, good);
+    if (content === 'Keep') return [];
+    if (content === 'UndoEdits') return release === undefined ? [] : corrected(facts, release, good);
+    return withContent(facts, revisions, release, content);
+  });
+}
+
+function contentForMissing(
+  facts: SetFacts,
+  reasons: Reasons,
+  name: string,
+  good: Release | undefined,
+): Release | 'Keep' {
+  const wanted = facts.latest.releases.get(name);
+  if (facts.isFrozen === true || wanted === undefined) return 'Keep';
+  if (reasons.installing.has(name)) return wanted;
+  const hadBefore = reasons.reverting.has(name)
+    ? undefined
+    : storedContentOf(facts, facts.deleted?.get(name), good);
+  return hadBefore ?? good ?? 'Keep';
+}
+
+function contentForLive(
+  facts: SetFacts,
+  reasons: Reasons,
+  release: Release,
+  good: Release | undefined,
+): Release | 'Keep' | 'UndoEdits' {
+  const name = nameOf(release);
+  const wanted = facts.latest.releases.get(name);
+  if (release.metadata.deletionTimestamp !== undefined) return 'Keep';
+  const canGet = (content: Release): boolean => !isLeftOut(release) && !isSameContent(release, content);
+  const canGetGood = good !== undefined && canGet(good);
+
+  // A user's decision is carried out even while the set is suspended or cannot be expanded.
+  if (canGetGood && reasons.reverting.has(name) && !reasons.isFleetGoingBack) return good;
+  if (facts.isFrozen === true || wanted === undefined) return 'Keep';
+  if (canGetGood && reasons.returning.has(name) && !reasons.isFleetGoingBack) return good;
+  if (reasons.installing.has(name) && canGet(wanted)) return wanted;
+  const isJustAdopted = digestOf(release) === undefined;
+  return canGetGood && isJustAdopted ? good : 'UndoEdits';
+}
+
+/** The closed window that keeps Releases from returning to their known-good content. */
 export function closureFor(
   { spec, now }: SetFacts,
-  { returning = [] }: Pick<Ledger, 'returning'>,
+  { returning = [] }: Pick<SetState, 'returning'>,
 ): ReturnType<typeof closureAt> {
   return returning.length === 0 ? undefined : closureAt(spec.windows, now.getTime());
 }
 
 /** The Release with a content, under the name of a revision that has it. In manual mode, it needs a request, as from the Fleet. */
-function given(
+function withContent(
   { revisions, latest, now }: SetFacts,
-  { generated, good }: Sources,
-  { release, content }: Record<'release' | 'content', Release | undefined>,
-): Release[] {
-  if (content === undefined) return [];
+  { generated, good }: NewRevisions,
+  release: Release | undefined,
+  content: Release,
+): Release {
   const name = nameOf(content);
-  const from =
+  const revision =
     [generated, good, ...revisions.values()].find(({ releases }) =>
       isSameContent(releases.get(name), content),
     ) ?? good;
-  const next = written(release, from.releases.get(name) ?? content, from.version);
-  return [
-    policyOf(next).isManual && !onlyGainsPins(latest, release, content)
-      ? withSync({ ...release, ...next }, { id: `set-${now.getTime()}`, isForced: false })
-      : next,
-  ];
+  const next = written(release, revision.releases.get(name) ?? content, revision.version);
+  const needsRequest = policyOf(next).isManual && !onlyGainsPins(latest, release, content);
+  return needsRequest
+    ? withSync({ ...release, ...next }, { id: `set-${now.getTime()}`, isForced: false })
+    : next;
 }
 
 /** The content that a Release has, without the edits of others. */
-function storedFor(
+function storedContentOf(
   { revisions, latest }: SetFacts,
   release: Release | undefined,
   good: Release | undefined,
 ): Release | undefined {
   if (release === undefined) return undefined;
   const name = nameOf(release);
-  const own = revisions.get(revisionNameOf(release) ?? '')?.releases.get(name);
-  return [own, good, latest.releases.get(name)].find((one) => isSameContent(one, release));
+  const inItsRevision = revisions.get(revisionNameOf(release) ?? '')?.releases.get(name);
+  return [inItsRevision, good, latest.releases.get(name)].find((content) => isSameContent(content, release));
 }
 
-/** Undoes an edit by hand with what the member has, whatever the set wants now. */
+/** Undoes an edit by hand with what the member has, whatever the set wants now. Empty if nobody has edited it. */
 export function corrected(facts: SetFacts, member: Release, good?: Release): Release[] {
-  const same = [facts.latest.releases.get(nameOf(member))].find((wanted) => isSameContent(wanted, member));
-  const stored = storedFor(facts, member, good);
-  const own = stored && withLatestTrust(withLiveCommits(stored, member, same), same);
-  if (own === undefined || member.metadata.deletionTimestamp !== undefined) return [];
-  return isEdited(member, own) ? [written(member, own, revisionNameOf(member) ?? '')] : [];
+  const stored = storedContentOf(facts, member, good);
+  if (stored === undefined || member.metadata.deletionTimestamp !== undefined) return [];
+  const wanted = facts.latest.releases.get(nameOf(member));
+  const generatedAlike = isSameContent(wanted, member) ? wanted : undefined;
+  const unedited = withLatestTrust(withLiveCommits(stored, member, generatedAlike), generatedAlike);
+  return isEdited(member, unedited) ? [written(member, unedited, revisionNameOf(member) ?? '')] : [];
 }
 
 /** A generator can gain or lose its `verify` without changing what it generates. */
-function withLatestTrust(stored: Release, same: Release | undefined): Release {
+function withLatestTrust(stored: Release, generatedAlike: Release | undefined): Release {
   const { metadata } = stored;
-  const latest = same?.metadata.annotations?.[SET_UNVERIFIED];
+  const latest = generatedAlike?.metadata.annotations?.[SET_UNVERIFIED];
   if (latest === undefined || latest === metadata.annotations?.[SET_UNVERIFIED]) return stored;
   return {
     ...stored,

@@ -6,7 +6,7 @@ import { digestOf, withDigest } from '../../engine/revisions/revision.ts';
 import type { ValuesReference } from '../../engine/render/chartValues.ts';
 import { MAX_BYTES } from '../../engine/sets/budget.ts';
 import { ExpansionError } from '../../engine/sets/errors.ts';
-import type { Latest } from '../../engine/sets/situation.ts';
+import type { Latest } from '../../engine/sets/input.ts';
 import type { DataObject, VariablesReference } from '../../engine/source/variables.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
 

@@ -5,7 +5,7 @@ import { describeUnexpected } from '../../../../controller/release/outcome/failu
 import { commitsOfRelease, type StoredCommit } from '../../../../engine/notifications/commits.ts';
 import { fleetCommits, type FleetNews } from '../../../../engine/notifications/messages.ts';
 import { commitOf } from '../../../../engine/sets/commits.ts';
-import type { Latest } from '../../../../engine/sets/situation.ts';
+import type { Latest } from '../../../../engine/sets/input.ts';
 
 const revision = (letter: string) => `main@sha1:${letter.repeat(40)}`;
 

@@ -1,7 +1,7 @@
 // Format 7 could hold a part of production. These records have the fields that it stored.
 import { expect, test } from 'vitest';
 import { digestOf, written } from '../../../../engine/revisions/revision.ts';
-import type { Change } from '../../../../engine/sets/record.ts';
+import type { StoredChange } from '../../../../engine/sets/record.ts';
 import { omit } from '../../../../engine/objects/value.ts';
 import { HOUR } from '../fleet/server.ts';
 import { images, running } from './running.ts';
@@ -26,7 +26,7 @@ async function upgraded(ofEu: object, ofUs: object) {
     { ...change, state: 'Stopped', wanted: wantedBy('web.us'), held: wantedBy('web.us'), ...ofUs },
   ];
   world.record = migratedRecord(
-    { ...omit(world.record, 'staging', 'ownAccounts'), changes: changes as Change[] },
+    { ...omit(world.record, 'staging', 'ownAccounts'), changes: changes as StoredChange[] },
     '',
   );
   const writes: string[] = [];

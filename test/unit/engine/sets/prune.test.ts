@@ -45,7 +45,7 @@ test.for([
       inventory: { entries },
     };
     const members = [{ metadata: { name: 'new', uid: '2' }, spec: { source: {} }, status } as Release];
-    const heldBy = pruning(set, members, orphan).heirs.get('old');
+    const heldBy = pruning(set, members, orphan).nextOwners.get('old');
     expect(heldBy).toEqual(isHolding ? ['new'] : []);
   },
 );
@@ -67,7 +67,7 @@ test.for([
           status: { conditions: [{ type: 'Ready', reason: why }] },
         }) as Release,
     );
-    const heldBy = pruning(set, members, orphan).heirs.get('old');
+    const heldBy = pruning(set, members, orphan).nextOwners.get('old');
     expect(heldBy).toEqual(expected);
   },
 );

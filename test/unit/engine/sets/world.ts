@@ -9,7 +9,7 @@ import { decideSet } from '../../../../engine/sets/decide.ts';
 import { type SetView, versionsInUse, viewOf } from '../../../../engine/sets/members.ts';
 import type { Revision } from '../../../../engine/revisions/revision.ts';
 import { setStatusOf } from '../../../../engine/sets/status.ts';
-import { frozen, type Latest } from '../../../../engine/sets/situation.ts';
+import { frozen, type Latest } from '../../../../engine/sets/input.ts';
 import { FleetServer, START } from '../fleet/server.ts';
 import type { FleetAction } from '../../../../api/fleet/action.ts';
 import { currentRollout } from '../../../../engine/fleet/state/situation.ts';

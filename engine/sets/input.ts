@@ -1,5 +1,5 @@
-import { FLEET_HOLD, SET_LABEL } from '../../api/annotations.ts';
-import type { ReadyReason } from '../../api/conditions.ts';
+// What a set decides from.
+import { SET_LABEL } from '../../api/annotations.ts';
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { Fleet, FleetSpec } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
@@ -8,15 +8,11 @@ import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { isOfSet, type Revision } from '../revisions/revision.ts';
-import { conditionOf } from '../status/conditions.ts';
-import { isFailing, listedStateOf } from '../summary/listedState.ts';
 import { applicationsIn } from './applications.ts';
+import { nameOf } from './content.ts';
 import type { SetRecord } from './record.ts';
 import { parseDuration } from '../../api/duration.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
-import { signalsLimitMs } from '../signals/timing.ts';
-
-// What a set decides from.
 
 /** The stored revisions of a set, by version. */
 export type Revisions = ReadonlyMap<string, Revision>;
@@ -40,7 +36,7 @@ export interface Latest {
   secrets?: readonly string[];
 }
 
-export interface SetSituation {
+export interface SetInput {
   set: ReleaseSet;
   latest: Latest;
   /** The set is suspended or cannot be expanded, and `latest` is what it gave last. It only carries out the decisions of users. */
@@ -67,13 +63,13 @@ export function frozen({
   set,
   record,
   revisions,
-}: Pick<SetSituation, 'set' | 'record' | 'revisions'>): Pick<SetSituation, 'latest' | 'isFrozen'> {
+}: Pick<SetInput, 'set' | 'record' | 'revisions'>): Pick<SetInput, 'latest' | 'isFrozen'> {
   const last = revisions.get(set.status?.generated ?? '') ?? revisions.get(record?.good ?? '');
   return { isFrozen: true, latest: { releases: last?.releases ?? new Map(), origins: new Map() } };
 }
 
-/** The situation, sorted once for all steps. */
-export interface SetFacts extends SetSituation {
+/** The input, sorted once for all steps. */
+export interface SetFacts extends SetInput {
   /** The spec of the Fleet, without a version. */
   spec: FleetSpec;
   /** The Releases of the set that exist: `members` are still generated, and `orphans` are not. */
@@ -84,11 +80,11 @@ export interface SetFacts extends SetSituation {
   applications: ReadonlyMap<string, readonly Release[]>;
 }
 
-export function setFactsOf(situation: SetSituation): SetFacts {
-  const { set, latest, releases } = situation;
+export function setFactsOf(input: SetInput): SetFacts {
+  const { set, latest, releases } = input;
   const own = [...releases.values()].filter((release) => isOfSet(release, set.metadata.name));
   return {
-    ...situation,
+    ...input,
     spec: fleetSpecOf(set),
     live: new Map(own.map((release) => [nameOf(release), release])),
     members: own.filter((release) => latest.releases.has(nameOf(release))),
@@ -113,57 +109,6 @@ export function isOwnFleet({ spec }: Fleet, { metadata }: ReleaseSet): boolean {
   return spec.members.releaseSet === metadata.name;
 }
 
-export function nameOf({ metadata }: Release): string {
-  return metadata.name;
-}
-
-/** Whether a Fleet does not write the Release. Only the status says that a paused Cluster suspends it. */
-export function isLeftOut({ metadata, spec, status }: Release): boolean {
-  return (
-    spec.suspend === true ||
-    spec.pin !== undefined ||
-    metadata.annotations?.[FLEET_HOLD] !== undefined ||
-    conditionOf(status?.conditions, 'Ready')?.reason === 'Suspended'
-  );
-}
-
-export function isOutOfReach({ status }: Release): boolean {
-  return conditionOf(status?.conditions, 'Ready')?.reason === 'ClusterUnavailable';
-}
-
 export function waveDeadlineMs({ pace }: FleetSpec): number {
   return parseDuration(pace?.waveDeadline ?? FLEET_DEFAULTS.waveDeadline) ?? 0;
-}
-
-/** Whether a Release is not merely starting: it has failed, its new pods crash, or it has taken longer than a wave may. */
-export function isInTrouble(
-  release: Release | undefined,
-  { spec, now }: Pick<SetFacts, 'spec' | 'now'>,
-): boolean {
-  const { conditions, crashing, rollout } = release?.status ?? {};
-  const {
-    status,
-    reason,
-    observedGeneration,
-    lastTransitionTime = '',
-  } = conditionOf(conditions, 'Ready') ?? {};
-  if (release === undefined || status === 'True' || observedGeneration !== release.metadata.generation)
-    return false;
-  const since = Math.max(
-    Date.parse(lastTransitionTime),
-    Date.parse(rollout?.startedAt ?? lastTransitionTime),
-  );
-  const limitMs =
-    reason === 'WaitingForWindow' ? Infinity : waveDeadlineMs(spec) + signalsLimitMs(release.spec);
-  return outcomeOf(release) === 'failed' || crashing !== undefined || now.getTime() - since > limitMs;
-}
-
-/** What a Release says about its present spec. */
-export function outcomeOf(release: Release): 'ready' | 'failed' | 'progressing' {
-  const ready = conditionOf(release.status?.conditions, 'Ready');
-  if (ready === undefined || ready.observedGeneration !== release.metadata.generation) return 'progressing';
-  const listed = listedStateOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
-  // Without its rollout, a degraded Release has no time left.
-  if (isFailing(listed, {})) return 'failed';
-  return ready.status === 'True' ? 'ready' : 'progressing';
 }
