@@ -3,7 +3,7 @@ import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Verdicts } from '../../engine/fleet/evidence/gate.ts';
 import type { Member } from '../../engine/fleet/members/member.ts';
-import type { Write } from '../../engine/fleet/state/situation.ts';
+import type { Write } from '../../engine/fleet/state/input.ts';
 import type { Counter, Histogram, Instruments, Row } from '../../runtime/program/instruments.ts';
 
 const SECONDS = [0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];

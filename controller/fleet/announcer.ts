@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { storeKey } from '../../api/object.ts';
-import { isActive, type Write } from '../../engine/fleet/state/situation.ts';
+import { isActive, type Write } from '../../engine/fleet/state/input.ts';
 import { fleetCommits, type FleetNews } from '../../engine/notifications/messages.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import type { Notifier } from '../base/notifier.ts';

@@ -6,7 +6,12 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { hasRights, isSelected, keeperOf, wantsPodsReplaced } from '../../engine/fleet/members/membership.ts';
+import {
+  hasRights,
+  isSelected,
+  owningFleetOf,
+  wantsPodsReplaced,
+} from '../../engine/fleet/members/membership.ts';
 import { type PodField, podFieldOf } from '../../engine/reports/podFields.ts';
 import { revisionNameOf } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -49,14 +54,14 @@ export class FleetCatalogue {
 
   /** The fields in the reports of its pods that are signals. */
   podFieldsOf(release: Release): readonly PodField[] {
-    const keeper = keeperOf(release, this.fleets.list().filter(hasRights), this.labelsOf);
+    const keeper = owningFleetOf(release, this.fleets.list().filter(hasRights), this.labelsOf);
     return keeper === undefined ? [] : this.#fieldsOf(keeper);
   }
 
   /** @returns undefined if no Fleet selects the Release */
   membershipOf(release: Release): Membership | undefined {
     const fleets = this.selecting(release);
-    const keeper = keeperOf(release, fleets.filter(hasRights), this.labelsOf);
+    const keeper = owningFleetOf(release, fleets.filter(hasRights), this.labelsOf);
     // A new Fleet has no verdict on its rights yet.
     const { versionPath = FLEET_DEFAULTS.versionPath } = (keeper ?? fleets[0])?.spec.members ?? {};
     if (fleets.length === 0) return undefined;

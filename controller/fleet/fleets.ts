@@ -4,7 +4,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
 import type { SetInput } from '../../engine/sets/input.ts';
-import { currentRollout, type Observation } from '../../engine/fleet/state/situation.ts';
+import { currentRollout, type Observation } from '../../engine/fleet/state/input.ts';
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
 import { fleetMessage } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -58,7 +58,7 @@ export interface FleetsOptions extends ReleaseMembers {
 /** What a tick knows about the members, and when they were read. */
 type Seen = Pick<
   Observation,
-  'members' | 'obstacle' | 'unanswered' | 'isAsking' | 'memberResource' | 'ofSet'
+  'members' | 'blocker' | 'unanswered' | 'isAsking' | 'memberResource' | 'ofSet'
 > & {
   answersAgeMs?: number;
   askedMs?: number;
@@ -226,7 +226,7 @@ export class Fleets {
     await this.#write(fleet, known, decision);
     const ms = Math.min(
       this.#nextTickMs(key, known),
-      seen.obstacle === undefined ? Infinity : AGAIN_MS.blocked,
+      seen.blocker === undefined ? Infinity : AGAIN_MS.blocked,
     );
     return ms === Infinity ? {} : { requeueAfterMs: ms };
   }
@@ -243,7 +243,7 @@ export class Fleets {
     const source = await this.#sources.of(fleet);
     if (source === undefined) return undefined;
     return 'reason' in source
-      ? { members: [], obstacle: source }
+      ? { members: [], blocker: source }
       : await this.#see(fleet, known, source, signal);
   }
 
@@ -289,7 +289,7 @@ export class Fleets {
     known.source = source;
     const ofSet = await setViewOf(fleet, source, this.#options.sets);
     if (ofSet === 'not yet') return undefined;
-    if (ofSet !== undefined && 'reason' in ofSet) return { members: [], obstacle: ofSet };
+    if (ofSet !== undefined && 'reason' in ofSet) return { members: [], blocker: ofSet };
     known.content = ofSet?.content;
     const byRule = await this.#rules.of(fleet, signal);
     const older = this.#fleets
@@ -316,7 +316,7 @@ export class Fleets {
     return {
       // The engine remembers what it knows about the same list.
       members: isSame ? before : own,
-      obstacle: refusalOf(known) ?? conflictOf(fleet, taken),
+      blocker: refusalOf(known) ?? conflictOf(fleet, taken),
       unanswered: values.unanswered,
       isAsking: values.isAsking,
       answersAgeMs: this.#queries.ageMs(storeKey(fleet), askedMs),

@@ -1,7 +1,7 @@
 import type { SetView } from '../../engine/sets/members.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import type { Memory } from '../../engine/fleet/evidence/memory.ts';
-import type { Obstacle, Write } from '../../engine/fleet/state/situation.ts';
+import type { Blocker, Write } from '../../engine/fleet/state/input.ts';
 import type { Decision } from '../../engine/fleet/tick.ts';
 import { ConditionVariable } from '../base/conditionVariable.ts';
 import { Freshness } from './freshness.ts';
@@ -64,7 +64,7 @@ export function learn(
   known.unstoredMs = unstoredMs;
 }
 
-export function refusalOf({ refused }: KnownFleet): Obstacle | undefined {
+export function refusalOf({ refused }: KnownFleet): Blocker | undefined {
   const [first] = refused.values();
   if (first === undefined) return undefined;
   const more = refused.size === 1 ? '' : ` (and ${refused.size - 1} more members)`;

@@ -1,12 +1,12 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Affected } from '../../engine/sets/members.ts';
 import { type Member, memberOf } from '../../engine/fleet/members/member.ts';
-import { isSelected, keeperOf, type LabelsOf } from '../../engine/fleet/members/membership.ts';
+import { isSelected, owningFleetOf, type LabelsOf } from '../../engine/fleet/members/membership.ts';
 import type { MemberExpressions } from './expressions.ts';
 import type { ByRule } from './memberRules.ts';
 import type { MemberSource } from './source.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
-import type { Obstacle } from '../../engine/fleet/state/situation.ts';
+import type { Blocker } from '../../engine/fleet/state/input.ts';
 
 interface MembersOptions {
   source: MemberSource;
@@ -46,7 +46,7 @@ export function membersOf(
   };
   for (const object of affected?.keys() ?? source.list()) {
     if (!isSelected(fleet, object, labelsOf)) continue;
-    const keeper = older.length === 0 ? undefined : keeperOf(object, older, labelsOf);
+    const keeper = older.length === 0 ? undefined : owningFleetOf(object, older, labelsOf);
     if (keeper !== undefined) {
       members.taken.push({ member: storeKey(object.metadata), by: storeKey(keeper.metadata) });
       continue;
@@ -74,7 +74,7 @@ export function membersOf(
 }
 
 /** Says that an older Fleet has taken members. */
-export function conflictOf({ spec }: Fleet, taken: Members['taken']): Obstacle | undefined {
+export function conflictOf({ spec }: Fleet, taken: Members['taken']): Blocker | undefined {
   const [first] = taken;
   if (first === undefined) return undefined;
   const more = taken.length === 1 ? '' : `, and ${taken.length - 1} more`;

@@ -1,6 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Release } from '../../api/release.ts';
-import type { Obstacle } from '../../engine/fleet/state/situation.ts';
+import type { Blocker } from '../../engine/fleet/state/input.ts';
 import { isOfSet } from '../../engine/revisions/revision.ts';
 import { type SetView, type Stored, viewOf } from '../../engine/sets/members.ts';
 import type { MemberSource } from './source.ts';
@@ -15,10 +15,10 @@ export async function setViewOf(
   fleet: Fleet,
   source: MemberSource,
   sets: SetsOfFleets,
-): Promise<SetView | Obstacle | 'not yet' | undefined> {
+): Promise<SetView | Blocker | 'not yet' | undefined> {
   const { releaseSet } = fleet.spec.members;
   if (releaseSet === undefined) return undefined;
-  const missing = (what: string): Obstacle => ({
+  const missing = (what: string): Blocker => ({
     reason: 'RevisionMissing',
     message: `ReleaseSet ${releaseSet} ${what}`,
     isBlocking: true,

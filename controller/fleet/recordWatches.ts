@@ -5,7 +5,7 @@ import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
-import type { Observation } from '../../engine/fleet/state/situation.ts';
+import type { Observation } from '../../engine/fleet/state/input.ts';
 import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
 import type { Services } from '../run/services.ts';
 import { ofFleet, ofFormer } from './records.ts';

@@ -1,22 +1,22 @@
+// Lets a new Fleet take the version that it finds on its members as completed, if they pass with it (docs/reference/fleet.md, "A new Fleet").
+//
+// Example: a Fleet with the version 1.4 is created for 40 healthy members that run 1.3. It records 1.3 as completed, so going back to 1.3 needs
+// no canary. It keeps trying until it has changed the version of a member, since the first reports may come later.
 import type { FleetStatus } from '../../api/fleet/fleet.ts';
 import { medianOf } from './evidence/baseline.ts';
 import { mayFail } from './evidence/budget.ts';
 import { type Baseline, fixedBreach, isMeasured, judge } from './evidence/judge.ts';
 import { isWell, type Member } from './members/member.ts';
 import { numberOf } from './rollout/names.ts';
-import { currentRollout, type OfSet, type Situation, type Write } from './state/situation.ts';
+import { currentRollout, type OfSet, type FleetInput, type Write } from './state/input.ts';
 import { mostCommon } from './state/versions.ts';
 import { MAX_COMPLETED_VERSIONS } from '../../api/limits.ts';
 
-/**
- * A new Fleet takes the version that it finds as completed, if the members pass with it (docs/reference/fleet.md, "A new Fleet"). It tries until it
- * has changed the version of a member, since the first reports may come later.
- */
-export function adoptVersion(situation: Situation): Write[] | undefined {
-  const { fleet, members, isAsking = false } = situation;
-  if (situation.ofSet !== undefined) return adoptOfSet(situation, situation.ofSet);
+export function adoptVersion(input: FleetInput): Write[] | undefined {
+  const { fleet, members, isAsking = false } = input;
+  if (input.ofSet !== undefined) return adoptOfSet(input, input.ofSet);
   const { version: wanted, currentVersion } = fleet.status ?? {};
-  if (wanted === undefined || currentVersion !== undefined || isAsking || !isUntouched(situation))
+  if (wanted === undefined || currentVersion !== undefined || isAsking || !isUntouched(input))
     return undefined;
   const found = members.map(versionOn);
   const others = [...new Set(found)].filter((one) => one !== wanted && !hasStopped(one, members));
@@ -24,17 +24,16 @@ export function adoptVersion(situation: Situation): Write[] | undefined {
   const version = found.every((one) => one === wanted)
     ? wanted
     : mostCommon(found.flatMap((one) => (one !== undefined && others.includes(one) ? one : [])));
-  if (version === undefined || !passes(version, situation)) return undefined;
+  if (version === undefined || !passes(version, input)) return undefined;
   const status: FleetStatus = { ...fleet.status, currentVersion: version, completedVersions: [version] };
   return [{ do: 'writeStatus', object: { ...fleet, status } }];
 }
 
 /** A set knows itself which content is good. Its members alone would not tell: they may only be the canary. */
-function adoptOfSet(situation: Situation, { base, isGood }: OfSet): Write[] | undefined {
-  const { fleet } = situation;
+function adoptOfSet(input: FleetInput, { base, isGood }: OfSet): Write[] | undefined {
+  const { fleet } = input;
   const { version, currentVersion, completedVersions = [] } = fleet.status ?? {};
-  if (version === undefined || base === undefined || currentRollout(situation) !== undefined)
-    return undefined;
+  if (version === undefined || base === undefined || currentRollout(input) !== undefined) return undefined;
   const good = isGood ? [version, base] : [base];
   if (currentVersion === base && good.every((one) => completedVersions.includes(one))) return undefined;
   const all = [...new Set([...good, ...completedVersions])].slice(0, MAX_COMPLETED_VERSIONS);
@@ -57,9 +56,9 @@ function hasStopped(version: string | undefined, members: readonly Member[]): bo
 }
 
 /** What a rollout has written without completing proves nothing. */
-function isUntouched(situation: Situation): boolean {
-  const { fleet, rollouts, updates } = situation;
-  const current = currentRollout(situation);
+function isUntouched(input: FleetInput): boolean {
+  const { fleet, rollouts, updates } = input;
+  const current = currentRollout(input);
   return (
     (current === undefined || current.status?.state === 'Running') &&
     rollouts.every((rollout) => rollout === current || rollout.status?.state === undefined) &&
@@ -67,8 +66,8 @@ function isUntouched(situation: Situation): boolean {
   );
 }
 
-function passes(version: string, situation: Situation): boolean {
-  const { fleet, members, gating } = situation;
+function passes(version: string, input: FleetInput): boolean {
+  const { fleet, members, gating } = input;
   const withPods = members.filter(({ isEmpty }) => !isEmpty);
   const own = withPods.filter((member) => versionOn(member) === version && member.skippedBy === undefined);
   const others = withPods.filter((member) => versionOn(member) !== version);

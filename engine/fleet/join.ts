@@ -1,40 +1,43 @@
+// Adds members that have joined during a rollout to the wave of their account, or else to the last wave (docs/reference/fleet.md, "Members").
+//
+// Example: wave 1 is updating when one of its accounts gets another member. That member is added to wave 1 only when the wave has completed.
+// Otherwise a Fleet that keeps growing might never end a wave.
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWaveMember } from '../../api/fleet/wave.ts';
 import { MEMBERS_PER_SHARD } from '../../api/limits.ts';
+import { defined } from '../objects/value.ts';
 import { isNew, lacks, type Member } from './members/member.ts';
-import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
+import { currentRollout, isActive, type FleetInput, type Write } from './state/input.ts';
 import { partsWith, recorderOf, updatesByKey } from './state/records.ts';
 import { versionFor } from './state/versions.ts';
 import { canaryOf, isProven } from './evidence/canary.ts';
 import { isLive } from './members/updates.ts';
 import { joinedWaveOf } from './members/waves.ts';
 
-/**
- * Adds members that have joined during a rollout to the wave of their account. Those of new accounts join the last wave. A wave that is
- * under way takes them only when it has completed, or it might never (docs/reference/fleet.md, "Members").
- */
-export function joinWaves(situation: Situation): Write[] | undefined {
-  const { members, waves, updates, updateOf, now } = situation;
-  const rollout = currentRollout(situation);
+export function joinWaves(input: FleetInput): Write[] | undefined {
+  const { members, waves, updates, updateOf, now } = input;
+  const rollout = currentRollout(input);
   if (rollout === undefined || !isActive(rollout)) return undefined;
   const unknown = members.filter(({ uid }) => !updateOf.has(uid));
   if (unknown.length === 0) return undefined;
   const { attempt = 1, state } = rollout.status ?? {};
   // The resume of this pause is no decision about a member that joins now.
-  const recordOf = recorderOf(situation, state === 'Paused' ? attempt + 1 : attempt);
-  const waveOf = placerOf(situation, rollout);
+  const recordOf = recorderOf(input, state === 'Paused' ? attempt + 1 : attempt);
+  const waveOf = placerOf(input, rollout);
   const placed = unknown.flatMap((found) => {
-    const version = isNew(found, now) ? versionFor(situation, found) : undefined;
+    const version = isNew(found, now) ? versionFor(input, found) : undefined;
     const member = version === undefined ? found : { ...found, version };
     const wave = waveOf(member);
     if (wave === undefined) return [];
-    const record = recordOf(member);
     // One that starts with the version has no levels from before: those of its account count.
-    const { baseline, idle } =
-      (member.version === rollout.spec.version &&
-        updates.find((one) => one.record.account === member.account)?.record) ||
-      {};
-    return [{ wave, record: { ...(baseline && { kept: { baseline, ...(idle && { idle }) } }), ...record } }];
+    const sibling =
+      member.version === rollout.spec.version
+        ? updates.find(({ record }) => record.account === member.account)
+        : undefined;
+    const { baseline, idle } = sibling?.record ?? {};
+    return [
+      { wave, record: { ...(baseline && { kept: defined({ baseline, idle }) }), ...recordOf(member) } },
+    ];
   });
   const writes = [...Map.groupBy(placed, ({ wave }) => wave)].flatMap(([wave, its]): Write[] => {
     const records = its.map(({ record }) => record);
@@ -49,7 +52,7 @@ export function joinWaves(situation: Situation): Write[] | undefined {
 
 /** Returns a function for the wave that takes a member now, if any. */
 function placerOf(
-  { fleet, updates, waves }: Situation,
+  { fleet, updates, waves }: FleetInput,
   rollout: FleetRollout,
 ): (member: Member) => number | undefined {
   const { spec, status: { wave: current = 0, step, mode } = {} } = rollout;
@@ -67,9 +70,8 @@ function placerOf(
     const isDone =
       spec.joining === true || (wave < current && isProven(rollout) && wave !== canaryOf(rollout).wave);
     if (isDone && !lacks(member, spec.version)) return undefined;
-    return wave !== current || step === 'Waiting' || mode === 'Expedited' || lacksCanary(wave)
-      ? wave
-      : undefined;
+    const isUnderWay = wave === current && step !== 'Waiting' && mode !== 'Expedited';
+    return isUnderWay && !lacksCanary(wave) ? undefined : wave;
   };
 }
 

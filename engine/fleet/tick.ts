@@ -1,3 +1,7 @@
+// One tick of a Fleet: from what the controller sees to the next writes (docs/reference/fleet.md, "The gate").
+//
+// Example: a user sets the version 1.4. Successive ticks record the edit as an action, carry that out, record the rollout, schedule the first
+// members, and write them. Each tick takes only the first step that has something to write, so a controller can be killed at any point.
 import { omit } from '../objects/value.ts';
 import { timestamp } from '../status/conditions.ts';
 import { carryOut } from './actions.ts';
@@ -8,17 +12,17 @@ import { recordEdit } from './state/edits.ts';
 import { joinWaves } from './join.ts';
 import type { Verdicts } from './evidence/gate.ts';
 import type { Memory } from './evidence/memory.ts';
-import { statusWrites } from './state/news.ts';
+import { statusWrites } from './state/events.ts';
 import { continueRollout } from './rollout/running.ts';
 import { withReady } from './rollout/summary.ts';
 import {
   currentRollout,
   isActive,
   type Observation,
-  type Situation,
-  situationOf,
+  type FleetInput,
+  inputOf,
   type Write,
-} from './state/situation.ts';
+} from './state/input.ts';
 import { recordRollout } from './rollout/start.ts';
 import { summarize } from './summary.ts';
 import { tidy } from './tidy.ts';
@@ -37,32 +41,29 @@ export interface Decision {
   isFinal?: boolean;
 }
 
-/**
- * One tick of a Fleet (docs/reference/fleet.md, "The gate"). The first step that has something to write ends the tick; a tick without writes is the
- * last one until something changes or time passes.
- */
+/** A tick without writes is the last one until something changes or time passes. */
 export function tick(observation: Observation): Decision {
-  const now = situationOf(observation);
-  const { obstacle, memory, elapsedMs } = now;
-  if (obstacle?.isBlocking === true) return { writes: summarize(now), memory, unstoredMs: now.unstoredMs };
-  const asked = recordEdit(now) ?? carryOut(now) ?? recordJoin(now);
-  if (asked !== undefined) return { writes: asked, memory, unstoredMs: now.unstoredMs + stepMs(elapsedMs) };
-  const recorded = endFormer(now) ?? adoptVersion(now) ?? recordRollout(now) ?? joinWaves(now);
+  const input = inputOf(observation);
+  const { blocker, memory, elapsedMs } = input;
+  if (blocker?.isBlocking === true) return { writes: summarize(input), memory, unstoredMs: input.unstoredMs };
+  const asked = recordEdit(input) ?? carryOut(input) ?? recordJoin(input);
+  if (asked !== undefined) return { writes: asked, memory, unstoredMs: input.unstoredMs + stepMs(elapsedMs) };
+  const recorded = endFormer(input) ?? adoptVersion(input) ?? recordRollout(input) ?? joinWaves(input);
   if (recorded !== undefined) return { writes: recorded, memory, unstoredMs: 0 };
-  const rollout = currentRollout(now);
+  const rollout = currentRollout(input);
   const { writes, ...continued } =
     rollout !== undefined && isActive(rollout)
-      ? continueRollout(now, rollout)
+      ? continueRollout(input, rollout)
       : { writes: [], unstoredMs: 0 };
   if (writes.length > 0) return { writes, memory, ...continued };
-  const written = writeMembers(now);
+  const written = writeMembers(input);
   // The summary comes last, so that the Fleet does not become ready in a tick that fails.
-  const others = [...tidy(now), ...summarize(now)];
+  const others = [...tidy(input), ...summarize(input)];
   return { writes: [...written.writes, ...others], memory: written.memory, ...continued };
 }
 
 /** Ends the rollouts of versions that are not wanted any more. */
-function endFormer({ fleet, rollouts, now }: Situation): Write[] | undefined {
+function endFormer({ fleet, rollouts, now }: FleetInput): Write[] | undefined {
   const former = rollouts.filter(
     (rollout) => isActive(rollout) && rollout.metadata.name !== fleet.status?.rollout,
   );

@@ -6,9 +6,10 @@
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { firstLines, shellWord } from '../../api/text.ts';
-import { closedWindow, needsAgain } from '../fleet/actions.ts';
+import { needsAgain } from '../fleet/actions.ts';
+import { closedWindow } from '../fleet/rolloutVerbs.ts';
 import { isOutage } from '../fleet/state/outage.ts';
-import { type Answer, currentRollout, isActive, type Situation } from '../fleet/state/situation.ts';
+import { type Answer, currentRollout, isActive, type FleetInput } from '../fleet/state/input.ts';
 import { applicationsIn } from './applications.ts';
 import { type Command, type Effect, interpretCommand, isTakenWhole, type Taken } from './interpretCommand.ts';
 import { type Commanded, movesOf, movesToRevision } from './moves.ts';
@@ -23,7 +24,7 @@ const WITH_APPLICATION = '--application works with resume, expedite and set-vers
 /** One command, with what the set and its Fleet know. */
 interface Request {
   set: Commanded;
-  input: Situation;
+  input: FleetInput;
   action: FleetAction;
 }
 

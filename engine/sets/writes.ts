@@ -5,7 +5,7 @@
 // without a rollout. If somebody deletes web-prod or edits it by hand, the set restores what it had.
 import { SET_UNVERIFIED } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
-import { isActive } from '../fleet/state/situation.ts';
+import { isActive } from '../fleet/state/input.ts';
 import { withSync } from '../members/set.ts';
 import { policyOf } from '../objects/policy.ts';
 import { digestOf, isEdited, type Revision, revisionNameOf, written } from '../revisions/revision.ts';

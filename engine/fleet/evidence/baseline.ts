@@ -1,3 +1,7 @@
+// The values that the gate compares an updated member with: its own from before the update, and those of the members that are not updated.
+//
+// Example: with `gate.baseline.window: 10m`, the baseline of a latency is its median over the last ten minutes. With `against:
+// BeforeAndControl`, a rise that the waiting members have too, as at the start of a working day, does not count against the version.
 import { parseDuration } from '../../../api/duration.ts';
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';

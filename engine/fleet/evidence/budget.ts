@@ -1,3 +1,6 @@
+// The budgets of a rollout: how many members may fail their update, be unreachable, or fail the gate.
+//
+// Example: a rollout has 200 members, and `pace.maxFailed` is 1 %. It goes on with two failed updates, and pauses at the third.
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import { count } from '../../../api/text.ts';

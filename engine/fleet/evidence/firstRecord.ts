@@ -1,13 +1,16 @@
 // The record with which a member begins its update. It has the member's baseline: its health before the update, which the gate compares
 // it with. If the member still runs a version that never completed, `kept` is its baseline from before that version.
 // `completed` are the versions that have passed all waves, and `completedBefore` says that the version of this rollout is among them.
+//
+// Example: a member has 1 % errors with 1.3, and 20 % with 1.4, which is aborted. When it gets 1.5, its baseline is still 1 %. Otherwise
+// 1.5 would pass with the errors of 1.4.
 import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { omit } from '../../objects/value.ts';
 import { type Member, runs } from '../members/member.ts';
 import type { LiveUpdate, Update } from '../members/updates.ts';
 import { baselineOf, beforeIn, isAsFound, trafficOf } from './baseline.ts';
 import { fixedBreach, isMeasured, levelsOf } from './judge.ts';
-import { isLongUnwell } from './memory.ts';
+import { isLongUnhealthy } from './memory.ts';
 import { withOldErrors } from './oldErrors.ts';
 import type { Schedule } from './places.ts';
 
@@ -25,21 +28,30 @@ export function recordToBegin(
   const { signals } = gating;
   const { version, completedBefore } = rollout.spec;
   const kept = completedBefore ? undefined : keptBy(update, schedule);
-  const hasIt = member.version === version || (member.running === version && !completedBefore);
-  if (hasIt || kept !== undefined) {
+
+  // What the member shows now comes from this version, or from one that never completed, so it is no baseline.
+  const hasVersion = member.version === version || (member.running === version && !completedBefore);
+  if (hasVersion || kept !== undefined) {
     const record = withEarlierBaseline({ ...scheduled(update, schedule), ...kept }, member, schedule);
-    return hasIt ? record : withOldErrors(record, member, signals);
+    return hasVersion ? record : withOldErrors(record, member, signals);
   }
+
+  // The member cannot be measured.
   const fresh = omit(scheduled(update, schedule), 'exempt', 'baseline', 'idle', 'busy');
   if (!member.isReachable) return fresh;
   if (!isMeasured(member, gating))
     return mayBeUnmeasured || needsVersion(update) ? { ...fresh, exempt: 'Unmeasured' } : undefined;
+
+  // The member is healthy, or its set knows that an unproven content has broken it, which is no excuse.
   const measured = { ...fresh, ...baselineOf(member, gating, memory), ...(control && { control }) };
-  // Rollouts of other applications may have come between, so only its set knows what has broken it.
   if (fixedBreach(member, signals) === undefined || member.inSet?.isUnproven === true) return measured;
-  const mustWait =
-    completed.includes(member.version ?? '') && !needsVersion(update) && !isLongUnwell(memory, member, upMs);
-  return mustWait ? undefined : { ...measured, exempt: 'Unhealthy' };
+
+  // The member is unhealthy. It may only be restarting, so it becomes exempt from the gate only if that lasts.
+  const mayBeRestarting =
+    completed.includes(member.version ?? '') &&
+    !needsVersion(update) &&
+    !isLongUnhealthy(memory, member, upMs);
+  return mayBeRestarting ? undefined : { ...measured, exempt: 'Unhealthy' };
 }
 
 /** A member without a version, or with one that did not complete, cannot wait until it is well or measured. */
@@ -67,7 +79,7 @@ function exemptionOf(member: Member, { rollout, gating }: Schedule): FleetWaveMe
   return fixedBreach(member, gating.signals) === undefined ? undefined : 'Unhealthy';
 }
 
-/** A member that already runs the version is not written. */
+/** The record of a member that runs the version already, and so is not written; undefined if it needs its update. */
 export function ranItBefore(
   { record, member }: LiveUpdate,
   { rollout, completed, gating, memory }: Schedule,
@@ -78,12 +90,9 @@ export function ranItBefore(
     record.attempt === undefined &&
     record.mustRecover !== true &&
     member.inSet?.isRetried !== true;
-  if (
-    !isUntouched ||
-    !runs(member, version) ||
-    (member.failure !== undefined && (!completedBefore || record.kept !== undefined))
-  )
-    return undefined;
+  // A sync may cure a failure, unless the member has had both the failure and this completed version all along.
+  const needsSync = member.failure !== undefined && (!completedBefore || record.kept !== undefined);
+  if (!isUntouched || !runs(member, version) || needsSync) return undefined;
   if (completedBefore) return { ...record, state: 'Converged' };
   const isBaseline = isAsFound(member, completed) && isMeasured(member, gating);
   const before = record.kept ?? (isBaseline ? baselineOf(member, gating, memory) : undefined);

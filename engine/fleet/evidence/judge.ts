@@ -1,3 +1,7 @@
+// Compares the signals of one member with their limits, and with their baseline: their values before the update. Missing data never passes.
+//
+// Example: `latency` has a tolerance of 20 %, and was 100 before the update. With 110 the member passes, and with 130 it fails. If it no
+// longer reports a latency, it is unmeasured.
 import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
 import type { Report } from '../../reports/combine.ts';
 import type { Member } from '../members/member.ts';
@@ -35,33 +39,49 @@ export interface Measured extends Gating {
 
 /** Judges one member by every signal that it has. */
 export function judge(member: Member, measured: Measured): SignalVerdict {
-  const { signals, baseline = {}, before, counted = {}, drift = {} } = measured;
   if (member.inSet?.standIn !== undefined) return PASSING;
   if (!isMeasured(member, measured)) return { is: 'unmeasured' };
-  for (const signal of signals) {
-    const { name } = signal;
-    if (signal.onBreach === 'Observe' || member.idle.has(name)) continue;
-    const value = signal.of(member);
-    if (value === undefined) {
-      // A signal that neither version reports is not checked, unless the Fleet asks for it.
-      if (signal.isOwn === true || baseline[name] !== undefined) return { is: 'unmeasured', signal: name };
-      continue;
-    }
-    const { isCounter = false, inReport, tolerance, isLowerWorse = false } = signal;
-    const last =
-      inReport === undefined
-        ? (counted[name] ?? value)
-        : ((before && inReport(before)) ?? baseline[name] ?? 0);
-    const isBreached = (level: number): boolean =>
-      isCounter ? hasGrown(level - last, signal) : isWorse(level, signal, baseline[name]);
-    const isOut = !Number.isFinite(value) || (!isCounter && isOutside(value, signal));
-    // Compared with 0, nothing would be too low.
-    if (!isOut && !isCounter && isLowerWorse && tolerance !== undefined && baseline[name] === undefined)
-      return { is: 'unmeasured', signal: name, lacks: 'baseline' };
-    if (isOut || (isBreached(value) && isBreached(value - (drift[name] ?? 0))))
-      return breachOf(signal, value, baseline[name]);
+  for (const signal of measured.signals) {
+    if (signal.onBreach === 'Observe' || member.idle.has(signal.name)) continue;
+    const verdict = judgeSignal(signal, signal.of(member), measured);
+    if (verdict.is !== 'passing') return verdict;
   }
   return PASSING;
+}
+
+function judgeSignal(signal: Signal, value: number | undefined, measured: Measured): SignalVerdict {
+  const { name } = signal;
+  const before = measured.baseline?.[name];
+  // A signal that neither version reports is not checked, unless the Fleet asks for it.
+  if (value === undefined)
+    return signal.isOwn === true || before !== undefined ? { is: 'unmeasured', signal: name } : PASSING;
+  if (!Number.isFinite(value)) return breachOf(signal, value, before);
+
+  // A change only counts if the members that are not updated do not explain it.
+  const withoutDrift = value - (measured.drift?.[name] ?? 0);
+  if (signal.isCounter === true) {
+    const last = lastCount(signal, value, measured);
+    return hasGrown(value - last, signal) && hasGrown(withoutDrift - last, signal)
+      ? breachOf(signal, value, before)
+      : PASSING;
+  }
+  if (isOutside(value, signal)) return breachOf(signal, value, before);
+  // Compared with 0, nothing would be too low.
+  if (signal.isLowerWorse === true && signal.tolerance !== undefined && before === undefined)
+    return { is: 'unmeasured', signal: name, lacks: 'baseline' };
+  return isWorse(value, signal, before) && isWorse(withoutDrift, signal, before)
+    ? breachOf(signal, value, before)
+    : PASSING;
+}
+
+/** The value from which a counter has grown. */
+function lastCount(
+  { name, inReport }: Signal,
+  value: number,
+  { counted, before, baseline }: Measured,
+): number {
+  if (inReport === undefined) return counted?.[name] ?? value;
+  return (before && inReport(before)) ?? baseline?.[name] ?? 0;
 }
 
 /** True if the state of the member is known. One without Ready pods is measured: it is not ready. */

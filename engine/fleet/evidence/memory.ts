@@ -1,19 +1,20 @@
+// What a controller remembers about each member between two ticks, such as since when it is unhealthy. None of it is stored.
+//
+// Example: a member has been unhealthy for five minutes, so it is broken and not just restarting, and gets its update without the gate. After
+// a restart of the controller, the five minutes begin again. A lost memory at most delays a decision.
 import type { Report } from '../../reports/combine.ts';
 import { isWell, type Member } from '../members/member.ts';
 import { type Baseline, fixedBreach } from './judge.ts';
 import type { Signal } from './signals.ts';
 
-/**
- * What has to be remembered about a member between two ticks. A new controller starts without it, which at most delays a decision.
- * Times are readings of a clock that only goes forward.
- */
+/** Times are readings of a clock that only goes forward. */
 export interface Remembered {
   /** The member as it was. */
   member: Member | undefined;
   /** Since when a signal with a fixed limit fails. */
-  unwellSinceMs: number | undefined;
+  unhealthySinceMs: number | undefined;
   /** Since when it has a problem that may pass. */
-  troubledSinceMs: number | undefined;
+  errorSinceMs: number | undefined;
   /** Since when it is Degraded with the version that it runs. */
   degradedSinceMs: number | undefined;
   /** The member as it was when it was last well, as long as nothing but its number of pods has changed since; and when that began. */
@@ -47,8 +48,8 @@ export type Memory = ReadonlyMap<string, Remembered>;
 
 const NOTHING: Remembered = {
   member: undefined,
-  unwellSinceMs: undefined,
-  troubledSinceMs: undefined,
+  unhealthySinceMs: undefined,
+  errorSinceMs: undefined,
   degradedSinceMs: undefined,
   scaling: undefined,
   running: undefined,
@@ -116,8 +117,8 @@ function next(
   const since = (isSo: boolean, known: number | undefined): number | undefined =>
     isSo ? (known ?? nowMs) : undefined;
   const { running, isDegraded, failure, sample } = member;
-  const unwellSinceMs = since(fixedBreach(member, signals) !== undefined, before.unwellSinceMs);
-  const troubledSinceMs = since(failure?.mayPass === true, before.troubledSinceMs);
+  const unhealthySinceMs = since(fixedBreach(member, signals) !== undefined, before.unhealthySinceMs);
+  const errorSinceMs = since(failure?.mayPass === true, before.errorSinceMs);
   const isDown = isDegraded || member.degradesInMs !== undefined;
   const degradedSinceMs = since(isDown, before.running === running ? before.degradedSinceMs : undefined);
   const report = sample?.report;
@@ -134,8 +135,8 @@ function next(
     running,
     ran: member.skippedBy === undefined && member.pods !== 'Replaced' ? (running ?? before.ran) : '',
     grown,
-    unwellSinceMs,
-    troubledSinceMs,
+    unhealthySinceMs,
+    errorSinceMs,
     degradedSinceMs,
     scaling: scalingOf(before, member, nowMs),
     ...(isNewReport && { report, reportedMs: nowMs, reportBefore: before.report }),
@@ -160,18 +161,18 @@ function scalingOf(
 }
 
 /** A member that fails for less is restarting or being updated. */
-const UNWELL_MS = 5 * MINUTE_MS;
+const UNHEALTHY_MS = 5 * MINUTE_MS;
 
-export function isUnwell(memory: Memory, { key }: Member): boolean {
-  return memory.get(key)?.unwellSinceMs !== undefined;
+export function isUnhealthy(memory: Memory, { key }: Member): boolean {
+  return memory.get(key)?.unhealthySinceMs !== undefined;
 }
 
-export function isLongUnwell(memory: Memory, { key }: Member, nowMs: number): boolean {
-  return lasts(memory.get(key)?.unwellSinceMs, UNWELL_MS, nowMs);
+export function isLongUnhealthy(memory: Memory, { key }: Member, nowMs: number): boolean {
+  return lasts(memory.get(key)?.unhealthySinceMs, UNHEALTHY_MS, nowMs);
 }
 
-export function isLongTroubled(memory: Memory, { key }: Member, nowMs: number): boolean {
-  return lasts(memory.get(key)?.troubledSinceMs, MINUTE_MS, nowMs);
+export function hasLongError(memory: Memory, { key }: Member, nowMs: number): boolean {
+  return lasts(memory.get(key)?.errorSinceMs, MINUTE_MS, nowMs);
 }
 
 export function isLongDegraded(memory: Memory, { key, degradesInMs = 0 }: Member, nowMs: number): boolean {

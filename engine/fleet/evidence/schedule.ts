@@ -1,4 +1,7 @@
-// Chooses the members that get the version next. A gated rollout uses `scheduleNext`, an expedited one `scheduleAll`.
+// Chooses the members that get the version next. A gated rollout uses `scheduleNext`, and an expedited one `scheduleAll`.
+//
+// Example: `pace.maxConcurrent` is 4, and three members are being updated. One more member of the current wave is scheduled. None is while
+// more members fail than the budgets allow.
 import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
@@ -48,10 +51,10 @@ export function scheduleNext(updates: readonly Update[], schedule: Schedule): re
   const mayBeUnmeasured = measure(updates, schedule).isEnough;
   const live = updates.filter(isLive);
   const behind = leftBehind(live, schedule.spec, schedule.attempt);
-  const ailing = ailingOf(live, schedule);
+  const ungated = failingOutsideGate(live, schedule);
   let placesAway = behind.maxUnreachable - behind.unreachable.length;
   // A resume tries those that failed again. Their failure has not ended by that.
-  const isFailing = behind.failed.length + behind.unrecovered.length + ailing.length > behind.maxFailed;
+  const isFailing = behind.failed.length + behind.unrecovered.length + ungated.length > behind.maxFailed;
   const inTurn = turnsOfCanary(updates, schedule);
   return fill(updates, schedule, (update) => {
     if (!isCandidate(update, schedule)) return undefined;
@@ -96,7 +99,7 @@ function turnsOfCanary(
  * Members that fail with the version, and that the gate does not count yet: they were created with it after their wave, or have it from a
  * rollout that was stopped.
  */
-export function ailingOf(
+export function failingOutsideGate(
   live: readonly LiveUpdate[],
   { wave, rollout, gating }: Schedule,
 ): { update: LiveUpdate; verdict: Breach }[] {

@@ -8,7 +8,7 @@ import { isOfKind } from '../../../api/fleet/memberKind.ts';
 export type LabelsOf = (namespace: string) => Readonly<Record<string, string>> | undefined;
 
 /** The Fleet to which an object belongs: the oldest one that selects it. */
-export function keeperOf(
+export function owningFleetOf(
   object: KubeObject,
   fleets: readonly Fleet[],
   labelsOf: LabelsOf,

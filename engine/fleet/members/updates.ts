@@ -1,3 +1,4 @@
+// An update is one member in one rollout: its stored record, joined with the member as it is now.
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { MAX_REQUEST_ID } from '../../../api/limits.ts';

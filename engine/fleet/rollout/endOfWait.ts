@@ -1,8 +1,8 @@
 // A rollout has a clock of its own, which runs only while a controller watches it. Users see the end of a wait as a time of day.
 import { timestamp } from '../../status/conditions.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
-import { type Look, soakMsOf, type StatusChange } from './look.ts';
-import { waveDeadlineMsOf } from './pause.ts';
+import { waveDeadlineMsOf } from './deadline.ts';
+import { type RolloutSnapshot, soakMsOf, type StatusChange } from './snapshot.ts';
 
 const TIMED: ReadonlySet<string> = new Set(['Measurement', 'Update', 'Gate', 'Soak']);
 
@@ -10,21 +10,24 @@ const TIMED: ReadonlySet<string> = new Set(['Measurement', 'Update', 'Gate', 'So
 const MOVED_MS = 5_000;
 
 /** Starts the deadline of the wave if nothing holds the wave back, and sets `waiting.until`. */
-export function withEndOfWait(look: Look, change: StatusChange): StatusChange {
-  const { waiting, state, clock = look.clock } = { ...look.status, ...change };
+export function withEndOfWait(snapshot: RolloutSnapshot, change: StatusChange): StatusChange {
+  const { waiting, state, clock = snapshot.clock } = { ...snapshot.status, ...change };
   if (state !== 'Running' || (waiting !== undefined && !TIMED.has(waiting.for))) return change;
   const running = { deadlineFrom: clock.now, ...clock };
   if (waiting === undefined) return { ...change, clock: running };
   const leftMs =
     waiting.for === 'Soak'
-      ? soakMsOf(look) - sinceMs(running, running.healthyFrom)
-      : waveDeadlineMsOf(look) - sinceMs(running, running.deadlineFrom);
-  const end = new Date(look.situation.now.getTime() + leftMs);
-  const { until: before = '', for: awaited } = look.status.waiting ?? {};
-  const { upMs, maxAgeMs } = look.situation;
+      ? soakMsOf(snapshot) - sinceMs(running, running.healthyFrom)
+      : waveDeadlineMsOf(snapshot) - sinceMs(running, running.deadlineFrom);
+  const end = new Date(snapshot.input.now.getTime() + leftMs);
+  const { until: before = '', for: awaited } = snapshot.status.waiting ?? {};
+  const { upMs, maxAgeMs } = snapshot.input;
   // Each restart moves the end. If that were the first write, a controller that keeps dying would never get to another one.
   const isTooEarly =
-    upMs < maxAgeMs && before !== '' && awaited === waiting.for && hasSameStarts(running, look.status.clock);
+    upMs < maxAgeMs &&
+    before !== '' &&
+    awaited === waiting.for &&
+    hasSameStarts(running, snapshot.status.clock);
   const isKept = isTooEarly || Math.abs(Date.parse(before) - end.getTime()) < MOVED_MS;
   const until = isKept ? before : timestamp(end);
   return { ...change, clock: running, waiting: { ...waiting, until } };

@@ -1,22 +1,23 @@
+// Words why a rollout waits for a member, for its status and for `fleet why`.
 import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { isMeasured, type SignalVerdict } from '../evidence/judge.ts';
-import { awaitsAnswer } from '../evidence/gate.ts';
-import type { Look } from './look.ts';
+import { awaitsAnswer } from '../evidence/verdict.ts';
+import type { RolloutSnapshot } from './snapshot.ts';
 import { isCandidate } from '../evidence/schedule.ts';
 import { lacks } from '../members/member.ts';
-import { isUnwell } from '../evidence/memory.ts';
+import { isUnhealthy } from '../evidence/memory.ts';
 import { isDue, type LiveUpdate } from '../members/updates.ts';
 
 const MAX_LATE = 5;
 
 /** Why the rollout waits for a member, as the end of a sentence that begins with its name. */
-export function whyLate(late: LiveUpdate, { rollout, schedule, gate }: Look): string {
+export function whyLate(late: LiveUpdate, { rollout, schedule, gate }: RolloutSnapshot): string {
   const { record, member } = late;
   const { version } = rollout.spec;
   if (!member.isReachable) return 'is on a Cluster that does not answer';
   if (isDue(record, schedule.attempt)) {
     if (!isMeasured(member, schedule.gating)) return 'has no known health';
-    return isUnwell(schedule.memory, member)
+    return isUnhealthy(schedule.memory, member)
       ? 'is not healthy, and is updated when it recovers or after 5m'
       : 'waits for its turn';
   }
@@ -39,6 +40,12 @@ export function whyLate(late: LiveUpdate, { rollout, schedule, gate }: Look): st
     : `has no data for ${verdict.signal ?? 'the gate'}`;
 }
 
+/** Names the member that the rollout waits for, and says why. Those that only wait for their turn come last. */
+export function firstLate(open: readonly LiveUpdate[], snapshot: RolloutSnapshot): string {
+  const first = open.find(({ record }) => !isDue(record, snapshot.schedule.attempt)) ?? open[0];
+  return first === undefined ? 'they are being checked' : `${first.member.key} ${whyLate(first, snapshot)}`;
+}
+
 /** Why the gate cannot judge a member that runs the version and has data. */
 export function whyUnjudged(verdict: SignalVerdict): string | undefined {
   if (verdict.is !== 'unmeasured') return undefined;
@@ -49,14 +56,14 @@ export function whyUnjudged(verdict: SignalVerdict): string | undefined {
 }
 
 /** The first members that were updated and do not run the version, and those that cannot be updated yet. */
-export function lateMembers(look: Look): FleetRolloutStatus['late'] {
-  const { live, schedule } = look;
+export function lateMembers(snapshot: RolloutSnapshot): FleetRolloutStatus['late'] {
+  const { live, schedule } = snapshot;
   const isLate = (update: LiveUpdate): boolean => {
     const { record, member } = update;
     if (record.state !== 'Waiting') return record.state !== 'Converged' || !member.isReachable;
     return (
       isCandidate(update, schedule) &&
-      (!member.isReachable || isUnwell(schedule.memory, member) || !isMeasured(member, schedule.gating))
+      (!member.isReachable || isUnhealthy(schedule.memory, member) || !isMeasured(member, schedule.gating))
     );
   };
   const late = live.filter(isLate).slice(0, MAX_LATE);
@@ -69,7 +76,7 @@ export function lateMembers(look: Look): FleetRolloutStatus['late'] {
     return {
       member: key,
       ...(region !== undefined && { region }),
-      why: whyLate(update, look),
+      why: whyLate(update, snapshot),
       ...(said !== '' && { detail: said }),
     };
   });

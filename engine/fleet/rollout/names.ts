@@ -1,10 +1,10 @@
-import type { Situation } from '../state/situation.ts';
+import type { FleetInput } from '../state/input.ts';
 
 /** Somebody else may have written a number that leaves no room for the next ones. */
 const MAX_FORMER = 1_000_000;
 
 /** Members remember attempts of a deleted Fleet of the same name, so its numbers are not used again. */
-export function nextName({ fleet: { metadata }, rollouts, members, former = [] }: Situation): string {
+export function nextName({ fleet: { metadata }, rollouts, members, former = [] }: FleetInput): string {
   const prefix = `${metadata.name}-`;
   const attempts = members.flatMap(({ attempt = '' }) =>
     attempt.startsWith(prefix) ? attempt.split('/', 1) : [],

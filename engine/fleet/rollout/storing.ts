@@ -3,9 +3,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { defined } from '../../objects/value.ts';
 import { sinceMs } from '../members/clock.ts';
-import type { Look } from './look.ts';
-import { statusWrites } from '../state/news.ts';
-import type { Write } from '../state/situation.ts';
+import type { RolloutSnapshot } from './snapshot.ts';
+import { statusWrites } from '../state/events.ts';
+import type { Write } from '../state/input.ts';
 import { changedParts, isDue, partsOf, type Update } from '../members/updates.ts';
 
 /** In a large Fleet, some member changes at nearly every tick. */
@@ -13,12 +13,12 @@ const LARGE = { members: 500, everyMs: 15_000 };
 
 /** True if what was observed and scheduled can be stored later, together with more. */
 export function mayStoreLater(
-  { situation, rollout, live, clock, schedule }: Look,
+  { input, rollout, live, clock, schedule }: RolloutSnapshot,
   status: FleetRolloutStatus,
 ): boolean {
   // The clock of a paused rollout stands still.
   const sinceStoredMs =
-    status.state === 'Paused' ? situation.sinceSummaryMs : sinceMs(clock, rollout.status?.clock?.now);
+    status.state === 'Paused' ? input.sinceSummaryMs : sinceMs(clock, rollout.status?.clock?.now);
   if (live.length <= LARGE.members || sinceStoredMs >= LARGE.everyMs) return false;
   // A member is updated only after its record is stored. So neither the start of a wave nor an expedited rollout may wait.
   const hasWaveBegun = live.some(
@@ -31,7 +31,7 @@ export function mayStoreLater(
     ({ record }) =>
       record.passed === true &&
       record.failedIn !== undefined &&
-      situation.updateOf.get(record.uid)?.record.failedIn !== record.failedIn,
+      input.updateOf.get(record.uid)?.record.failedIn !== record.failedIn,
   );
   return (
     hasWaveBegun &&
@@ -59,10 +59,14 @@ function urgentParts(status: FleetRolloutStatus = {}): unknown[] {
 }
 
 /** Writes the changed records of members (FleetWaves), and then the status. Each such write also stores the clock. */
-export function writesFor(look: Look, status: FleetRolloutStatus, updates: readonly Update[]): Write[] {
-  const { situation, rollout } = look;
-  const parts = changedParts(partsOf(rollout, situation.waves), updates);
-  if (parts.length === 0 && !isWorthStoring(rollout.status, withStoredSignals(look, status))) return [];
+export function writesFor(
+  snapshot: RolloutSnapshot,
+  status: FleetRolloutStatus,
+  updates: readonly Update[],
+): Write[] {
+  const { input, rollout } = snapshot;
+  const parts = changedParts(partsOf(rollout, input.waves), updates);
+  if (parts.length === 0 && !isWorthStoring(rollout.status, withStoredSignals(snapshot, status))) return [];
   const updated = parts.map((object): Write => ({ do: 'update', object }));
   return isDeepStrictEqual(rollout.status, status) ? updated : [...updated, ...statusWrites(rollout, status)];
 }
@@ -72,11 +76,11 @@ export function writesFor(look: Look, status: FleetRolloutStatus, updates: reado
  * so the fields that depend on signals are compared with their stored values in place.
  */
 function withStoredSignals(
-  { situation, status: stored }: Look,
+  { input, status: stored }: RolloutSnapshot,
   status: FleetRolloutStatus,
 ): FleetRolloutStatus {
   const { signals = 0, late, conditions } = stored;
-  if (situation.upMs >= situation.maxAgeMs || (status.signals ?? 0) >= signals) return status;
+  if (input.upMs >= input.maxAgeMs || (status.signals ?? 0) >= signals) return status;
   const { waiting } = stored.waiting?.for === status.waiting?.for ? stored : status;
   return defined({ ...status, signals, late, conditions, waiting });
 }

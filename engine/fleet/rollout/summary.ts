@@ -7,8 +7,8 @@ import { defined } from '../../objects/value.ts';
 import { timestamp, withCondition } from '../../status/conditions.ts';
 import { isAway } from '../evidence/budget.ts';
 import type { Failing } from '../evidence/gate.ts';
-import type { Look, StatusChange } from './look.ts';
-import { breachOf } from './pause.ts';
+import { breachOf } from './pauseReason.ts';
+import type { RolloutSnapshot, StatusChange } from './snapshot.ts';
 import { lateMembers, whyUnjudged } from './late.ts';
 import { isLive, type Update } from '../members/updates.ts';
 import { runs } from '../members/member.ts';
@@ -16,35 +16,36 @@ import { isOutage } from '../state/outage.ts';
 import { outageIn } from './outage.ts';
 
 export function statusAfter(
-  look: Look,
+  snapshot: RolloutSnapshot,
   change: StatusChange,
   updates: readonly Update[],
 ): FleetRolloutStatus {
-  const { status, gate, situation, rollout } = look;
+  const { status, gate, input, rollout } = snapshot;
   const next: FleetRolloutStatus = defined({
     ...status,
     ...change,
     waves: countWaves(rollout, updates, gate.failing),
-    signals: situation.gating.signals.filter((signal) =>
-      look.live.some(({ member }) => signal.of(member) !== undefined),
+    signals: input.gating.signals.filter((signal) =>
+      snapshot.live.some(({ member }) => signal.of(member) !== undefined),
     ).length,
-    late: change.endedAt === undefined ? lateMembers({ ...look, live: updates.filter(isLive) }) : undefined,
-    outage: outageAfter(look, { ...status, ...change }, updates),
-    failing: listFailing(gate.failing, status, timestamp(situation.now)),
+    late:
+      change.endedAt === undefined ? lateMembers({ ...snapshot, live: updates.filter(isLive) }) : undefined,
+    outage: outageAfter(snapshot, { ...status, ...change }, updates),
+    failing: listFailing(gate.failing, status, timestamp(input.now)),
   });
-  return withReady(rollout, next, situation.now);
+  return withReady(rollout, next, input.now);
 }
 
 const WAITS_FOR_MEMBERS: ReadonlySet<string> = new Set(['Measurement', 'Update', 'Gate']);
 
 function outageAfter(
-  look: Look,
+  snapshot: RolloutSnapshot,
   { state, pause, waiting }: StatusChange,
   updates: readonly Update[],
 ): string | undefined {
   if (state === 'Paused') return isOutage(pause) ? pause?.member : undefined;
-  const isWaiting = look.situation.ofSet !== undefined && WAITS_FOR_MEMBERS.has(waiting?.for ?? '');
-  return isWaiting ? outageIn({ ...look, live: updates.filter(isLive) })?.member.key : undefined;
+  const isWaiting = snapshot.input.ofSet !== undefined && WAITS_FOR_MEMBERS.has(waiting?.for ?? '');
+  return isWaiting ? outageIn({ ...snapshot, live: updates.filter(isLive) })?.member.key : undefined;
 }
 
 /** The status with the condition that says the same as its state. */

@@ -2,7 +2,7 @@
 import { isFinished } from '../evidence/gate.ts';
 import { sinceMs } from '../members/clock.ts';
 import type { LiveUpdate, Update } from '../members/updates.ts';
-import { type Look, soakMsOf } from './look.ts';
+import { type RolloutSnapshot, soakMsOf } from './snapshot.ts';
 
 /**
  * Until its new pods have started, a member proves nothing, and one that had none may be down. Those that wake up later do not count, or a
@@ -10,11 +10,11 @@ import { type Look, soakMsOf } from './look.ts';
  * @returns undefined if the soak can end. In `updates`, the awaited members count against the gate until they pass, even if they go
  */
 export function whoStarts(
-  look: Look,
+  snapshot: RolloutSnapshot,
   provers: readonly LiveUpdate[],
-  soakMs = soakMsOf(look),
+  soakMs = soakMsOf(snapshot),
 ): { message: string; updates: readonly Update[] } | undefined {
-  const { live, gate, clock, rollout, schedule } = look;
+  const { live, gate, clock, rollout, schedule } = snapshot;
   const overMs = Math.min(sinceMs(clock, clock.healthyFrom) - soakMs, sinceMs(clock, clock.deadlineFrom));
   const waking = live.filter(
     ({ record, member: { isEmpty, scalingMs = -Infinity } }) =>

@@ -1,7 +1,8 @@
+// The changes to a rollout that its steps share: a wave completes, the rollout ends, or it waits.
 import type { FleetRolloutStatus, WAITS } from '../../../api/fleet/rollout.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { type Canary, isProven } from '../evidence/canary.ts';
-import { isWatched, type Look, type StatusChange } from './look.ts';
+import { isWatched, type RolloutSnapshot, type StatusChange } from './snapshot.ts';
 import { lacks } from '../members/member.ts';
 import { isDue, type Update } from '../members/updates.ts';
 import { areTooManyUnreachable } from '../evidence/budget.ts';
@@ -15,11 +16,11 @@ export interface RolloutChange {
 }
 
 /** @param proof the canary, if this wave has proven the version */
-export function completeWave(look: Look, proof?: Canary): RolloutChange {
-  const { rollout, schedule, status, clock, situation } = look;
+export function completeWave(snapshot: RolloutSnapshot, proof?: Canary): RolloutChange {
+  const { rollout, schedule, status, clock, input } = snapshot;
   const wave = schedule.wave + 1;
   const canary = proof && { canary: proof };
-  if (wave === rollout.spec.waves.length) return { status: { ...endRollout(look).status, ...canary } };
+  if (wave === rollout.spec.waves.length) return { status: { ...endRollout(snapshot).status, ...canary } };
   return {
     status: {
       ...canary,
@@ -27,26 +28,26 @@ export function completeWave(look: Look, proof?: Canary): RolloutChange {
       step: 'Waiting',
       ...(status.mode === 'CanaryFirst' &&
         (proof !== undefined || isProven(rollout)) && { mode: 'Expedited' }),
-      waveStartedAt: timestamp(situation.now),
+      waveStartedAt: timestamp(input.now),
       waiting: undefined,
       lastFailed: undefined,
-      ...(isWatched(look)
+      ...(isWatched(snapshot)
         ? { clock: { ...clock, deadlineFrom: clock.now } }
         : { clock: { now: clock.now, deadlineFrom: clock.now }, healthySince: undefined }),
     },
   };
 }
 
-export function endRollout({ gate, clock, situation, rollout: { spec } }: Look): RolloutChange {
+export function endRollout({ gate, clock, input, rollout: { spec } }: RolloutSnapshot): RolloutChange {
   const isTaken = spec.joining === true || gate.updates.some(({ record }) => record.state === 'Converged');
-  const following = situation.members.filter(
+  const following = input.members.filter(
     (member) =>
-      !situation.updateOf.has(member.uid) && member.skippedBy === undefined && lacks(member, spec.version),
+      !input.updateOf.has(member.uid) && member.skippedBy === undefined && lacks(member, spec.version),
   ).length;
   return {
     status: {
       state: isTaken ? 'Completed' : 'Aborted',
-      endedAt: timestamp(situation.now),
+      endedAt: timestamp(input.now),
       ...(following > 0 && { following }),
       step: undefined,
       waiting: undefined,
@@ -57,28 +58,40 @@ export function endRollout({ gate, clock, situation, rollout: { spec } }: Look):
 }
 
 /** The deadline begins again when the hold ends. */
-export function held(look: Look, { for: what, message, until }: Hold): RolloutChange {
-  const { waiting } = waitingFor(look, what, message);
+export function held(snapshot: RolloutSnapshot, { for: what, message, until }: Hold): RolloutChange {
+  const { waiting } = waitingFor(snapshot, what, message);
   return {
     status: {
-      clock: { now: look.clock.now },
+      clock: { now: snapshot.clock.now },
       waiting: { ...waiting, ...(until !== undefined && { until }) },
     },
   };
 }
 
 /** True if the rollout does not wait for the member. */
-export function isLeftBehind({ record }: Update, { behind, schedule }: Look): boolean {
+export function isLeftBehind({ record }: Update, { behind, schedule }: RolloutSnapshot): boolean {
   if (isDue(record, schedule.attempt)) return false;
   return record.state === 'Failed' || (record.state === 'Unreachable' && !areTooManyUnreachable(behind));
 }
 
 /** `since` is kept while the rollout waits for the same. */
 export function waitingFor(
-  { status, situation }: Look,
+  { status, input }: RolloutSnapshot,
   what: (typeof WAITS)[number],
   message: string,
 ): Required<Pick<FleetRolloutStatus, 'waiting'>> {
-  const since = status.waiting?.for === what ? status.waiting.since : timestamp(situation.now);
+  const since = status.waiting?.for === what ? status.waiting.since : timestamp(input.now);
   return { waiting: { for: what, since, message } };
+}
+
+/** The deadline runs from the last member that was scheduled. */
+export function updating(
+  snapshot: RolloutSnapshot,
+  { before, updates }: Record<'before' | 'updates', readonly Update[]>,
+  message: string,
+): RolloutChange {
+  const { clock } = snapshot;
+  const hasScheduled = updates.some((update, index) => update !== before[index]);
+  const deadline = hasScheduled ? { clock: { ...clock, deadlineFrom: clock.now } } : {};
+  return { updates, status: { step: 'Updating', ...deadline, ...waitingFor(snapshot, 'Update', message) } };
 }

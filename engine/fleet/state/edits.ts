@@ -1,10 +1,11 @@
+// Records an edit of the version or the mode in the spec of a Fleet as a FleetAction, so that edits and commands have one order and one audit.
 import { EDIT_REASON, EDITED_BY } from '../../../api/annotations.ts';
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../../api/fleet/action.ts';
 import { FLEET_DEFAULTS, MAX_ACTOR, MAX_REASON } from '../../../api/limits.ts';
 import { textAt, valueAt } from '../../objects/pointer.ts';
 import { ownRecord } from './records.ts';
-import type { Situation, Write } from './situation.ts';
+import type { FleetInput, Write } from './input.ts';
 
 /** The version of the spec when it was last read. */
 export function declaredVersion({ spec, status = {} }: Fleet): string | undefined {
@@ -17,7 +18,7 @@ export function declaresAnother(fleet: Fleet): boolean {
 }
 
 /** Records a new version or mode of the spec as a FleetAction. @returns undefined if there is none, or it is recorded */
-export function recordEdit({ fleet, actions, former = [] }: Situation): Write[] | undefined {
+export function recordEdit({ fleet, actions, former = [] }: FleetInput): Write[] | undefined {
   const { spec, status = {}, metadata } = fleet;
   const { mode = FLEET_DEFAULTS.mode } = spec;
   const hasNewMode = status.mode !== undefined && status.mode !== mode;

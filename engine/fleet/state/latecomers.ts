@@ -1,3 +1,7 @@
+// Gives running members that join or return after a rollout a rollout of their own (docs/reference/fleet.md, "Members").
+//
+// Example: a member was suspended while 1.4 rolled out, and is resumed a day later. The Fleet records a Join action, and a rollout with only
+// this member. It keeps its wave, and the approval that this wave had.
 import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { firstLines } from '../../../api/text.ts';
 import { MAX_REASON } from '../../../api/limits.ts';
@@ -6,17 +10,15 @@ import { ownAction } from './edits.ts';
 import { isNew, type Member } from '../members/member.ts';
 import { isGivenUp, isStillBehind, type Update, updatesOf } from '../members/updates.ts';
 import { lastRecorded, updatesByKey } from './records.ts';
-import { currentRollout, type Situation, type Write } from './situation.ts';
+import { currentRollout, type FleetInput, type Write } from './input.ts';
 import { accountsOf, type PlannedWave } from '../members/waves.ts';
 
-// Running members that join or return after a rollout get one of their own (docs/reference/fleet.md, "Members").
-
 /** Asks for it with a FleetAction, so that the audit shows it. */
-export function recordJoin(situation: Situation): Write[] | undefined {
-  const { fleet, members, actions, updateOf, now } = situation;
-  const rollout = currentRollout(situation);
+export function recordJoin(input: FleetInput): Write[] | undefined {
+  const { fleet, members, actions, updateOf, now } = input;
+  const rollout = currentRollout(input);
   // A set plans such a rollout itself.
-  if (rollout?.status?.state !== 'Completed' || situation.ofSet !== undefined) return undefined;
+  if (rollout?.status?.state !== 'Completed' || input.ofSet !== undefined) return undefined;
   const { version, number } = rollout.spec;
   const late = members.filter(
     (member) =>
@@ -36,17 +38,17 @@ export function recordJoin(situation: Situation): Write[] | undefined {
 }
 
 /** True if the rollout that is recorded next is for such members. */
-export function isJoining({ fleet, actions }: Situation): boolean {
+export function isJoining({ fleet, actions }: FleetInput): boolean {
   const { name } = fleet.status?.lastAction ?? {};
   return actions.some(({ metadata, spec }) => metadata.name === name && spec.verb === 'Join');
 }
 
 /** The waves with only the members that lack the version. One that the last rollout has left out keeps its wave. */
-export function wavesOfLatecomers(planned: readonly PlannedWave[], situation: Situation): PlannedWave[] {
-  const { fleet, rollouts, waves } = situation;
+export function wavesOfLatecomers(planned: readonly PlannedWave[], input: FleetInput): PlannedWave[] {
+  const { fleet, rollouts, waves } = input;
   const last = lastRecorded(rollouts);
   const before = updatesByKey(last?.spec.waves.length === planned.length ? last : undefined, waves);
-  const carried = new Set(carriedBy(situation).map(({ record }) => record.uid));
+  const carried = new Set(carriedBy(input).map(({ record }) => record.uid));
   const late = planned.flatMap(({ number, accounts }) =>
     accounts
       .flatMap(({ members }) => members)
@@ -60,7 +62,7 @@ export function wavesOfLatecomers(planned: readonly PlannedWave[], situation: Si
 }
 
 /** The members that the last rollout has left behind. Their records move on without an attempt, since old ones are deleted. */
-export function carriedBy({ rollouts, waves, members }: Situation): Pick<Update, 'wave' | 'record'>[] {
+export function carriedBy({ rollouts, waves, members }: FleetInput): Pick<Update, 'wave' | 'record'>[] {
   const last = lastRecorded(rollouts);
   if (last === undefined) return [];
   return updatesOf(last, waves, members).flatMap(({ wave, record, member }) => {
@@ -76,7 +78,7 @@ export function carriedBy({ rollouts, waves, members }: Situation): Pick<Update,
 /** What was decided about the last rollout holds for the members that it was decided for. */
 export function inheritedBy(
   planned: readonly PlannedWave[],
-  { rollouts, waves }: Situation,
+  { rollouts, waves }: FleetInput,
 ): Pick<FleetRolloutStatus, 'approved' | 'mode'> {
   const last = lastRecorded(rollouts);
   const { approved = [], mode, startedAt = '', endedAt = '' } = last?.status ?? {};

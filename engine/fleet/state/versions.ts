@@ -1,31 +1,32 @@
+// Decides which version a member has to have (docs/reference/fleet.md, "Versions of members").
+//
+// Example: 1.4 has passed wave 1, and 1.3 is the last completed version. A new member of an account in wave 1 gets 1.4. One of a later or a
+// new account gets 1.3, and follows with its wave.
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { Member } from '../members/member.ts';
-import { currentRollout, type Situation } from './situation.ts';
+import { currentRollout, type FleetInput } from './input.ts';
 import { isBeingRestored } from './checkpoint.ts';
 import { isProven } from '../evidence/canary.ts';
 
-/**
- * Which version a member has to have (docs/reference/fleet.md, "Versions of members").
- * @returns undefined if the Fleet leaves the version to the member
- */
+/** @returns undefined if the Fleet leaves the version to the member */
 export function versionFor(
-  situation: Pick<Situation, 'fleet' | 'rollouts' | 'updates' | 'updateOf'>,
+  input: Pick<FleetInput, 'fleet' | 'rollouts' | 'updates' | 'updateOf'>,
   { uid, account, hasOwnVersion }: Pick<Member, 'uid' | 'account' | 'hasOwnVersion'>,
 ): string | undefined {
-  const update = situation.updateOf.get(uid);
+  const update = input.updateOf.get(uid);
   if (update === undefined && hasOwnVersion) return undefined;
-  const rollout = currentRollout(situation);
+  const rollout = currentRollout(input);
   if (rollout === undefined) {
-    const { version, members } = situation.fleet.status ?? {};
-    return members?.total === 0 && !isBeingRestored(situation.fleet) ? version : undefined;
+    const { version, members } = input.fleet.status ?? {};
+    return members?.total === 0 && !isBeingRestored(input.fleet) ? version : undefined;
   }
-  if (update === undefined) return ofNewMember(situation, rollout, account);
+  if (update === undefined) return ofNewMember(input, rollout, account);
   return update.record.state === 'Waiting' ? update.record.from : rollout.spec.version;
 }
 
 /** A new member gets what its account runs. */
 function ofNewMember(
-  { fleet, updates }: Pick<Situation, 'fleet' | 'updates'>,
+  { fleet, updates }: Pick<FleetInput, 'fleet' | 'updates'>,
   rollout: FleetRollout,
   account: string,
 ): string | undefined {

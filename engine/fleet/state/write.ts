@@ -1,9 +1,14 @@
+// Decides the writes to the members of a Fleet. It begins the updates that are scheduled. Nothing else changes the version of a member that
+// runs, except to undo what somebody else has written during a rollout.
+//
+// Example: the stored record of a member is Scheduled, so it gets the version. A GitOps tool sets it back, and the Fleet corrects that once.
+// If it happens again within ten minutes, the member is contested: the Fleet stops writing it, and its update fails.
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import { closedWindow } from './holds.ts';
 import { isNew, type Member } from '../members/member.ts';
 import type { Memory, Remembered } from '../evidence/memory.ts';
-import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
+import { currentRollout, isActive, type FleetInput, type Write } from './input.ts';
 import { attemptId, isCarried, isUnderWay, needsNoWrite, type Update } from '../members/updates.ts';
 import { versionFor } from './versions.ts';
 import { needsForce } from '../../summary/reasons.ts';
@@ -13,53 +18,71 @@ const MAX_WRITES = 200;
 /** Whoever changes a version back within this time would restart the pods in turns with Convoy. */
 const CONTESTED_MS = 10 * 60_000;
 
-/**
- * Begins the updates that are scheduled. Nothing else changes the version of a member that runs, except to undo what somebody else has
- * written during a rollout. A new member gets its version here if the webhook has not given it.
- */
-export function writeMembers(situation: Situation): { writes: Write[]; memory: Memory } {
-  const { members, upMs, updateOf, now } = situation;
-  const rollout = currentRollout(situation);
-  const open =
-    rollout && isActive(rollout) && closedWindow(situation, rollout) === undefined ? rollout : undefined;
-  const learned = new Map<string, Remembered>();
+/** What a tick does with one member, and what it remembers of that. */
+interface Act {
+  write?: Write;
+  after: Remembered;
+}
+
+export function writeMembers(input: FleetInput): { writes: Write[]; memory: Memory } {
+  const rollout = currentRollout(input);
+  const isOpen = rollout !== undefined && isActive(rollout) && closedWindow(input, rollout) === undefined;
+  const rollouts = { current: rollout, open: isOpen ? rollout : undefined };
+  const remembered = new Map<string, Remembered>();
   const writes: Write[] = [];
-  for (const member of members) {
-    const known = situation.memory.get(member.key);
-    if (member.skippedBy !== undefined || writes.length >= MAX_WRITES || known === undefined) continue;
-    const update = updateOf.get(member.uid);
-    if (update !== undefined && isCarried(update.record)) continue;
-    const begun = open && update && (beginOf(member, update, open) ?? bypassOf(member, update, open));
-    if (begun !== undefined) {
-      writes.push(begun);
-      learned.set(member.key, { ...known, isContested: false, correctedAtMs: undefined });
-      continue;
-    }
-    const stuckIn =
-      rollout && update && isStuck(update, rollout, situation.fleet)
-        ? `${member.attempt ?? ''} ${member.detail}`
-        : undefined;
-    if (stuckIn !== undefined && stuckIn !== known.replacedIn) {
-      writes.push({ do: 'replacePods', member });
-      learned.set(member.key, { ...known, replacedIn: stuckIn });
-      continue;
-    }
-    const isStarting = (update?.record.state ?? 'Waiting') === 'Waiting' && isNew(member, now);
-    if (!isStarting && (update === undefined || open === undefined || isUnreached(update, open))) continue;
-    const version = versionFor(situation, member);
-    if (version === undefined || version === member.version) continue;
-    // A set corrects the members that wait, and nothing spreads in its pause.
-    if (
-      member.inSet !== undefined &&
-      (open?.status?.state !== 'Running' || update?.record.state === 'Waiting')
-    )
-      continue;
-    const { write, after } = correct(member, version, known, upMs);
-    if (write !== undefined) writes.push(write);
-    learned.set(member.key, after);
+  for (const member of input.members) {
+    if (writes.length >= MAX_WRITES) break;
+    const act = actFor(input, member, rollouts);
+    if (act === undefined) continue;
+    if (act.write !== undefined) writes.push(act.write);
+    remembered.set(member.key, act.after);
   }
-  const memory = learned.size === 0 ? situation.memory : new Map([...situation.memory, ...learned]);
+  const memory = remembered.size === 0 ? input.memory : new Map([...input.memory, ...remembered]);
   return { writes, memory };
+}
+
+/** @param rollouts `open` is the current rollout, if it is active and its windows are open */
+function actFor(
+  input: FleetInput,
+  member: Member,
+  { current, open }: Record<'current' | 'open', FleetRollout | undefined>,
+): Act | undefined {
+  const known = input.memory.get(member.key);
+  const update = input.updateOf.get(member.uid);
+  if (member.skippedBy !== undefined || known === undefined) return undefined;
+  if (update !== undefined && isCarried(update.record)) return undefined;
+
+  // 1. Begin a scheduled update.
+  const write = open && update && (beginOf(member, update, open) ?? bypassOf(member, update, open));
+  if (write !== undefined)
+    return { write, after: { ...known, isContested: false, correctedAtMs: undefined } };
+
+  // 2. Replace old pods that block the update, once for each state of the member.
+  if (current !== undefined && update !== undefined && isStuck(update, current, input.fleet)) {
+    const stuckIn = `${member.attempt ?? ''} ${member.detail}`;
+    if (stuckIn !== known.replacedIn)
+      return { write: { do: 'replacePods', member }, after: { ...known, replacedIn: stuckIn } };
+  }
+
+  // 3. Give the member the version that it has to have.
+  const version = mayCorrect(input, member, update, open) ? versionFor(input, member) : undefined;
+  return version === undefined || version === member.version
+    ? undefined
+    : correct(member, version, known, input.upMs);
+}
+
+/** A member that runs is only corrected during a rollout. A new one gets its version here if the webhook has not given it. */
+function mayCorrect(
+  { now }: FleetInput,
+  member: Member,
+  update: Update | undefined,
+  open: FleetRollout | undefined,
+): boolean {
+  // A set corrects the members that wait, and nothing spreads in its pause.
+  if (member.inSet !== undefined && (open?.status?.state !== 'Running' || update?.record.state === 'Waiting'))
+    return false;
+  const isStarting = (update?.record.state ?? 'Waiting') === 'Waiting' && isNew(member, now);
+  return isStarting || (update !== undefined && open !== undefined && !isUnreached(update, open));
 }
 
 /** True if an update was recorded and has not begun. */
@@ -129,12 +152,7 @@ function isStuck(
   return (wasBroken || isUrgent) && record.state !== 'Waiting';
 }
 
-function correct(
-  member: Member,
-  version: string,
-  known: Remembered,
-  upMs: number,
-): { write?: Write; after: Remembered } {
+function correct(member: Member, version: string, known: Remembered, upMs: number): Act {
   const { correctedAtMs = -Infinity, correctedTo, isContested } = known;
   if (upMs - correctedAtMs >= CONTESTED_MS || correctedTo !== version)
     return {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { storeKey } from '../../../../api/object.ts';
 import { Announcer } from '../../../../controller/fleet/announcer.ts';
-import { statusWrites } from '../../../../engine/fleet/state/news.ts';
-import type { Write } from '../../../../engine/fleet/state/situation.ts';
+import { statusWrites } from '../../../../engine/fleet/state/events.ts';
+import type { Write } from '../../../../engine/fleet/state/input.ts';
 import { MINUTE, World } from '../../engine/fleet/world.ts';
 
 const COMMIT = 'b'.repeat(40);

@@ -8,7 +8,7 @@ import { signalValues } from '../../../../controller/fleet/values.ts';
 import { makeWrites, type WriterOptions } from '../../../../controller/fleet/writer.ts';
 import { PodPoller, type PodsCluster } from '../../../../controller/reports/poller.ts';
 import { hasRights } from '../../../../engine/fleet/members/membership.ts';
-import type { Write } from '../../../../engine/fleet/state/situation.ts';
+import type { Write } from '../../../../engine/fleet/state/input.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import type { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { ApiError } from '../../../../kube/transport/errors.ts';

@@ -9,7 +9,7 @@ import { type Validator, validatorOf } from '../../../../api/validation/ajv.ts';
 import type { Member } from '../../../../engine/fleet/members/member.ts';
 import type { Memory } from '../../../../engine/fleet/evidence/memory.ts';
 import type { MemberChange } from '../../../../engine/members/adapter.ts';
-import { currentRollout, type Observation, type Write } from '../../../../engine/fleet/state/situation.ts';
+import { currentRollout, type Observation, type Write } from '../../../../engine/fleet/state/input.ts';
 import { tick } from '../../../../engine/fleet/tick.ts';
 import { sized } from '../../../support/size.ts';
 import { FLEET_CHECKPOINT } from '../../../../api/annotations.ts';

@@ -12,7 +12,7 @@ import { setStatusOf } from '../../../../engine/sets/status.ts';
 import { frozen, type Latest } from '../../../../engine/sets/input.ts';
 import { FleetServer, START } from '../fleet/server.ts';
 import type { FleetAction } from '../../../../api/fleet/action.ts';
-import { currentRollout } from '../../../../engine/fleet/state/situation.ts';
+import { currentRollout } from '../../../../engine/fleet/state/input.ts';
 import type { SetRecord } from '../../../../engine/sets/record.ts';
 
 const NOTHING = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../../api/fleet/rollout.ts';
-import { statusWrites } from '../../../../engine/fleet/state/news.ts';
+import { statusWrites } from '../../../../engine/fleet/state/events.ts';
 import { withReady } from '../../../../engine/fleet/rollout/summary.ts';
 import { listedStateOfFleet } from '../../../../engine/summary/listedStateOfFleet.ts';
 

@@ -5,7 +5,7 @@ import { mutate, type MutateServices } from '../../../../webhook/mutate/mutate.t
 
 const services = {
   controllerUsers: [],
-  fleets: { named: () => undefined, keeperOf: () => undefined },
+  fleets: { named: () => undefined, owningFleetOf: () => undefined },
 } as unknown as MutateServices;
 const extra = { [PERSON_FIELD]: ['oncall@example.com'] };
 

@@ -34,7 +34,7 @@ async function patchOf(
   const object = { apiVersion, kind: kind.kind, metadata: { name: 'web', namespace: 'apps', ...metadata } };
   const verdict = await mutate(readReview(reviewOf(requestOf({ kind, object, ...request }))), {
     releases,
-    fleets: { keeperOf: () => undefined, versionOf: () => undefined, named: () => undefined },
+    fleets: { owningFleetOf: () => undefined, versionOf: () => undefined, named: () => undefined },
     access: { mayRead: () => Promise.resolve(true), mayWrite: () => Promise.resolve(true) },
     controllerUsers: ['another-controller', CONTROLLER],
   });

@@ -120,7 +120,7 @@ async function changeVersion(grants: readonly string[] | undefined, spec = {}, s
   const asked = request('Release', { object: objectOf('Release'), oldObject: objectOf('Release') });
   return await versionPatch(
     { ...asked, slots },
-    { keeperOf: () => fleet, versionOf: () => '1' },
+    { owningFleetOf: () => fleet, versionOf: () => '1' },
     accessWith(grants),
   );
 }

@@ -1,6 +1,6 @@
 import type { FleetSpec } from '../../../../../api/fleet/fleet.ts';
 import { type Member, memberOf } from '../../../../../engine/fleet/members/member.ts';
-import { situationOf } from '../../../../../engine/fleet/state/situation.ts';
+import { inputOf } from '../../../../../engine/fleet/state/input.ts';
 import { versionFor } from '../../../../../engine/fleet/state/versions.ts';
 import type { MemberChange } from '../../../../../engine/members/adapter.ts';
 import { wantsPodsReplaced } from '../../../../../engine/fleet/members/membership.ts';
@@ -46,7 +46,7 @@ export class Estate extends FleetServer {
     this.instances.delete(name);
     const { version = FIRST, ...marks } = manifest;
     const made = (its: string): Instance => Object.assign(new Instance(name, its, this.physics), marks);
-    const instance = made(versionFor(situationOf(this.observe()), this.#memberOf(made(version))) ?? version);
+    const instance = made(versionFor(inputOf(this.observe()), this.#memberOf(made(version))) ?? version);
     this.instances.set(name, instance);
     return instance;
   }

@@ -1,3 +1,4 @@
+// What a tick of a Fleet decides from, and the writes that it can decide on.
 import type { FleetReadyReason } from '../../../api/conditions.ts';
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../../api/fleet/action.ts';
@@ -55,7 +56,7 @@ export interface Observation {
   /** Only for the Fleet of a ReleaseSet. */
   ofSet?: OfSet | undefined;
   /** What keeps the Fleet from its members. */
-  obstacle?: Obstacle | undefined;
+  blocker?: Blocker | undefined;
 }
 
 /** What a ReleaseSet says about the wanted version of its Fleet. */
@@ -78,7 +79,7 @@ export interface OfSet {
   /** Its source is refused, so it is no use to ask for an approval. */
   isRefused?: boolean;
   /** Checks a command. `ForFleet`: it is about the whole rollout, which the Fleet changes itself. */
-  answerTo: (situation: Situation, action: FleetAction) => Answer | 'ForFleet';
+  answerTo: (input: FleetInput, action: FleetAction) => Answer | 'ForFleet';
   /** What follows its result: the Releases that it changes. */
   changesText: (action: FleetAction, now: Date) => string;
 }
@@ -87,7 +88,7 @@ export interface OfSet {
 export type Answer = { done: string } | { refused: string; offered?: string } | 'later';
 
 /** Everything that a tick decides from. */
-export interface Situation extends Observation {
+export interface FleetInput extends Observation {
   /** The updates of the rollout of the wanted version. */
   updates: readonly Update[];
   /** By UID of the member. */
@@ -97,7 +98,7 @@ export interface Situation extends Observation {
   maxAgeMs: number;
 }
 
-export interface Obstacle {
+export interface Blocker {
   reason: FleetReadyReason;
   message: string;
   /** If true, the members are not known, so that nothing can be decided. */
@@ -114,7 +115,7 @@ export type Write =
 /** An older answer counts as missing, which the gate notices by itself. */
 export const MAX_ANSWER_AGE_MS = 90_000;
 
-export function situationOf(observation: Observation): Situation {
+export function inputOf(observation: Observation): FleetInput {
   const { fleet, waves, members, memory, upMs } = observation;
   const rollout = currentRollout(observation);
   const { sampleMaxAge = FLEET_DEFAULTS.sampleMaxAge } = fleet.spec.gate ?? {};
@@ -131,7 +132,7 @@ export function situationOf(observation: Observation): Situation {
   };
 }
 
-type Updates = Pick<Situation, 'updates' | 'updateOf'>;
+type Updates = Pick<FleetInput, 'updates' | 'updateOf'>;
 
 const NO_UPDATES: Updates = { updates: [], updateOf: new Map() };
 
@@ -153,7 +154,7 @@ function updatesIn(rollout: FleetRollout, waves: readonly FleetWave[], members: 
 export function currentRollout({
   fleet,
   rollouts,
-}: Pick<Situation, 'fleet' | 'rollouts'>): FleetRollout | undefined {
+}: Pick<FleetInput, 'fleet' | 'rollouts'>): FleetRollout | undefined {
   const named = rollouts.find(({ metadata }) => metadata.name === fleet.status?.rollout);
   return named?.status?.state === undefined ? undefined : named;
 }
@@ -164,7 +165,7 @@ export function isActive({ status }: FleetRollout): boolean {
 
 /** The action that says how the rollout of a version is expedited. For a set, that can be an earlier one than the edit of the version. */
 export function deciderOf(
-  { actions, ofSet }: Pick<Situation, 'actions' | 'ofSet'>,
+  { actions, ofSet }: Pick<FleetInput, 'actions' | 'ofSet'>,
   version: string,
   action: FleetAction | undefined,
 ): FleetAction | undefined {

@@ -1,6 +1,6 @@
 import type { RolloutEvent } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
-import type { Write } from './situation.ts';
+import type { Write } from './input.ts';
 
 /** Writes a status, with an event for what people want to know at once: a rollout has started, paused, ended or been expedited, or needs an approval. */
 export function statusWrites(before: FleetRollout, status: FleetRolloutStatus): Write[] {
