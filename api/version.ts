@@ -157,6 +157,33 @@ export function hasVersionPassed(release: Release, renderRef: string | undefined
   return newest.appliedAt >= lastHealthy.at;
 }
 
+/**
+ * Whether users have gone back from a version since it last passed, by a revert, a pin or an older input. If it comes again, it is a new try.
+ * @param chartInput the same input can give a chart another render
+ */
+export function wasTakenBack(
+  { status }: Release,
+  renderRef: string | undefined,
+  chartInput?: string,
+): boolean {
+  const { revisions = [], history = [] } = status ?? {};
+  const judged = revisions.find(
+    (entry) =>
+      (entry.renderRef === renderRef || (chartInput !== undefined && entry.chartInput === chartInput)) &&
+      entry.state !== 'Pending' &&
+      entry.state !== 'Checking',
+  );
+  if (judged?.state === 'Withdrawn') return true;
+
+  // Not each source has revisions. The history, newest first, shows a return as a render that is older than the one before it.
+  const lastPassedAt = history.findIndex((entry) => entry.renderRef === renderRef && entry.unproven !== true);
+  const firstAppliedAt = (ref: string | undefined): number =>
+    history.findLastIndex((entry) => entry.renderRef === ref);
+  return history
+    .slice(0, Math.max(lastPassedAt, 0))
+    .some((later) => firstAppliedAt(later.renderRef) > firstAppliedAt(renderRef));
+}
+
 /** Whether the version has passed, and no other version has become the fallback since. */
 export function isLastPassed(release: Release, renderRef: string | undefined): boolean {
   return fallbackVersion(release.status)?.renderRef === renderRef && hasVersionPassed(release, renderRef);

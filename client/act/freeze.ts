@@ -11,14 +11,22 @@ const NAME = 'kubectl-convoy-freeze';
 /** The clock of the controller may be behind (ms). */
 const EARLIER_MS = 60_000;
 
-/** Keeps new versions in the namespace of the session from starting. @param reason becomes the name of the window @returns until when */
+/**
+ * Keeps new versions in the namespace of the session from starting. A freeze that lasts longer stays as it is.
+ * @param reason becomes the name of the window
+ * @returns until when
+ */
 export async function freezeNamespace(session: Session, forMs: number, reason: string): Promise<string> {
   const now = (await serverTime(session)).getTime();
   const [from, to] = [timestamp(new Date(now - EARLIER_MS)), timestamp(new Date(now + forMs))];
+  const at = { namespace: session.namespace, name: NAME };
+  const before = await session.client.get<ReleasePolicy>(RESOURCES.ReleasePolicy, at).catch(unlessGone);
+  const { to: endBefore = '' } = before?.spec.windows?.[0] ?? {};
+  if (Date.parse(endBefore) > Date.parse(to)) return endBefore;
   const policy: ReleasePolicy = {
     apiVersion: API_VERSION,
     kind: 'ReleasePolicy',
-    metadata: { namespace: session.namespace, name: NAME },
+    metadata: at,
     spec: { windows: [{ name: reason, kind: 'Deny', from, to }] },
   };
   await session.client.apply(RESOURCES.ReleasePolicy, policy, { fieldManager: NAME, force: true });

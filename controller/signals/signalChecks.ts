@@ -64,7 +64,7 @@ export class SignalChecks {
       checks.set(idOf(signal), check);
       if (now < check.dueAt) continue;
       check.dueAt = Infinity;
-      void this.#answer(release, signal, record).then((answer) => {
+      void this.#answer(release, signal, record, check.tally).then((answer) => {
         check.tally = counted(check.tally, answer);
         check.dueAt = now + everyMsOf(spec);
         this.#wake(key);
@@ -86,7 +86,12 @@ export class SignalChecks {
   }
 
   /** Prometheus knows the past, so the baseline costs nothing until a series is bad. */
-  async #answer({ metadata }: Release, signal: ReleaseSignal, { baselineAt }: Started): Promise<Answer> {
+  async #answer(
+    { metadata }: Release,
+    signal: ReleaseSignal,
+    { baselineAt }: Started,
+    { hasHeld }: Tally,
+  ): Promise<Answer> {
     const { server } = signal.prometheus;
     const obstacle = whyUnusable(this.#servers, server, metadata.namespace ?? '');
     if (obstacle !== undefined) return { is: 'Missing', why: obstacle };
@@ -94,7 +99,7 @@ export class SignalChecks {
       const result = await this.#query(signal);
       return (
         plainAnswer(signal, result) ??
-        comparedAnswer(signal, result, await this.#query(signal, new Date(baselineAt)))
+        comparedAnswer(signal, result, await this.#query(signal, new Date(baselineAt)), hasHeld)
       );
     } catch (error) {
       return { is: 'Missing', why: whyUnanswered(server, error) };

@@ -149,6 +149,8 @@ function failureId(status: ReleaseStatus, { reason, state }: ListedState): strin
   if (isQueued(reason)) return appliedVersion(status)?.renderRef ?? '';
   const { source, rollout } = status;
   const { renderRef = '', failure } = wantedVersion(status) ?? {};
+  // Undecided signals can still fail the version, which is news.
+  if (reason === 'SignalsUndecided') return `${renderRef} undecided`;
   // The last message has said that the version before runs again.
   if (rollout?.state === 'RolledBack' && state === 'Degraded') return `${renderRef} and the one before`;
   // The last message may have been about the outage alone.

@@ -2,7 +2,7 @@
 //
 // Example: commit 2 runs its migration when the window closes, and commit 3 arrives. Commit 3 could not start, and would leave commit 2
 // halfway. So the Release keeps commit 2 until its first wave has begun.
-import type { Attempt, Release, ReleaseStatus } from '../../api/release.ts';
+import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { hasRolloutFailed, isWantedVersion, wantedFailure } from '../../api/version.ts';
 import { policyOf } from '../objects/policy.ts';
 import { hasSignals } from '../signals/timing.ts';
@@ -26,14 +26,9 @@ export function mustFinish(
   return (hasLaterStage || hasSignals(spec)) && takenRevision(status)?.state === 'Checking';
 }
 
-/** Whether a sync request may pass closed windows. */
-export function hasBypass(status: ReleaseStatus | undefined, request: Attempt['request']): boolean {
-  return status?.sync?.recent?.some(({ id, bypass }) => id === request?.id && bypass !== undefined) === true;
-}
-
 /** A newer revision would end the request of a hotfix that waits for a dependency or a hook. */
 export function isStartingBypass({ status }: Release): boolean {
-  return isBeforeWaves(status) && hasBypass(status, status?.attempt?.request);
+  return isBeforeWaves(status) && status?.attempt?.isBypassing === true;
 }
 
 /** Whether a preSync hook of the wanted version has started, and none of its objects is sent yet. */

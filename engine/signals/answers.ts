@@ -29,21 +29,28 @@ export function plainAnswer(signal: ReleaseSignal, result: readonly Series[]): A
   return isOutside(value, signal) ? undefined : { is: 'Good', value };
 }
 
-/** @param result has a series outside of the limits @param baseline the result for the time before this version */
+/**
+ * @param result has a series outside of the limits
+ * @param baseline the result for the time before this version
+ * @param hasHeld whether the signal has had a good answer with this version. What gets worse than its baseline after that is no old fault.
+ */
 export function comparedAnswer(
   signal: ReleaseSignal,
   result: readonly Series[],
   baseline: readonly Series[],
+  hasHeld = false,
 ): Answer {
   const [now, before] = [valuesOf(signal, result), valuesOf(signal, baseline)];
-  const hasBadOneGone = [...before].some(([id, value]) => isOutside(value, signal) && !now.has(id));
-  const wasBad = (id: string): boolean => {
-    const earlier = before.get(id);
+  const gone = [...before].filter(([id]) => !now.has(id)).map(([, value]) => value);
+  const wasBad = (id: string, value: number): boolean => {
+    const own = before.get(id);
     // New pods have new labels. So a new series may continue a bad one that has gone.
-    return earlier === undefined ? hasBadOneGone : isOutside(earlier, signal);
+    const earlier = (own === undefined ? gone : [own]).filter((one) => isOutside(one, signal));
+    if (earlier.length === 0) return false;
+    return !hasHeld || earlier.includes(worstValue([...earlier, value], signal));
   };
   const bad = [...now].filter(([, value]) => isOutside(value, signal));
-  const newlyBad = bad.filter(([id]) => !wasBad(id));
+  const newlyBad = bad.filter(([id, value]) => !wasBad(id, value));
   const worstOf = (series: typeof bad): number =>
     worstValue(
       series.map(([, value]) => value),
@@ -71,18 +78,21 @@ export interface Tally {
   good: number;
   /** Bad answers since the last other one with data. */
   bad: number;
+  /** Whether any answer was good. */
+  hasHeld: boolean;
   last: Answer | undefined;
   /** The last answers with data, oldest first. */
   measured: readonly Measured[];
 }
 
-export const NO_ANSWERS: Tally = { good: 0, bad: 0, last: undefined, measured: [] };
+export const NO_ANSWERS: Tally = { good: 0, bad: 0, hasHeld: false, last: undefined, measured: [] };
 
 export function counted(tally: Tally, last: Answer): Tally {
   if (last.is === 'Missing') return { ...tally, last };
   return {
     good: last.is === 'Good' ? tally.good + 1 : 0,
     bad: last.is === 'Bad' ? tally.bad + 1 : 0,
+    hasHeld: tally.hasHeld || last.is === 'Good',
     last,
     measured: [...tally.measured, last].slice(-MAX_SIGNAL_VALUES),
   };

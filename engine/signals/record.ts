@@ -42,11 +42,14 @@ export type Started = SignalsStatus & { since: string };
 /**
  * The record of a version whose first object is about to be sent. Its baseline describes the version to which a rollback would return.
  * "Just before this version" would be wrong: on a busy branch, each bad commit would excuse the next.
+ * @param now when its first hook started, or else the present
  */
 export function newRecord(release: Release, renderRef: string, now: number): SignalsStatus {
   const earlier = release.status?.signals;
   const followsUnproven = earlier !== undefined && !hasVersionPassed(release, earlier.renderRef);
-  const keepsBaseline = followsUnproven && canGoBack(release) && !runsFallbackAlone(release, now);
+  const isSecondTry = earlier?.renderRef === renderRef && isAppliedVersion(release.status, renderRef);
+  const keepsBaseline =
+    isSecondTry || (followsUnproven && canGoBack(release) && !runsFallbackAlone(release, now));
   return {
     renderRef,
     state: 'Pending',

@@ -4,14 +4,15 @@
 // waits. The state of v1 is NotNeeded, so a rollback to it is ready at once.
 import type { Release } from '../../api/release.ts';
 import type { SignalsStatus } from '../../api/releaseSignals.ts';
-import { appliedVersion, hasVersionPassed, isAppliedVersion } from '../../api/version.ts';
+import { appliedVersion, hasVersionPassed, isAppliedVersion, wasTakenBack } from '../../api/version.ts';
 import { hasSignals } from './timing.ts';
 
-/** NotNeeded: the Release has no signals, or the version has passed before. */
+/** NotNeeded: the Release has no signals, or the version has passed before, and was not taken back. */
 export type SignalsState = SignalsStatus['state'] | 'NotNeeded';
 
 export function signalsStateOf(release: Release, renderRef: string): SignalsState {
-  if (!hasSignals(release.spec) || hasVersionPassed(release, renderRef)) return 'NotNeeded';
+  if (!hasSignals(release.spec)) return 'NotNeeded';
+  if (hasVersionPassed(release, renderRef) && !wasTakenBack(release, renderRef)) return 'NotNeeded';
   return recordOf(release, renderRef)?.state ?? 'Pending';
 }
 

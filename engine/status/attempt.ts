@@ -35,8 +35,14 @@ export function continueAttempt(
     return { attempt: undefined, sync: endRequests(sync, supersededBy(renderRef)) };
   }
 
-  const { id, force } = request;
-  const withRequest = (attempt: Attempt): Attempt => ({ ...attempt, request: { id, force } });
+  const { id, force, bypass } = request;
+  // A bypass is for one render. A later request for that, as from a pipeline, does not take it away.
+  const isBypassing = bypass !== undefined || (!isOutdated && stored?.isBypassing === true);
+  const withRequest = (attempt: Attempt): Attempt => ({
+    ...attempt,
+    request: { id, force },
+    ...(isBypassing && { isBypassing }),
+  });
   if (stored !== undefined && !isOutdated && !force) return { attempt: withRequest(stored), sync };
   const startsOver = force || isUnpinned(release) || !isApplied;
   return { attempt: withRequest(startsOver ? newAttempt(renderRef, now) : correction(renderRef, now)), sync };

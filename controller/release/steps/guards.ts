@@ -12,7 +12,6 @@ import { conditionOf, timestamp } from '../../../engine/status/conditions.ts';
 import { activeStranded } from '../../../engine/status/stranded.ts';
 import { valueIn } from '../../../engine/status/update.ts';
 import { isCausedBy } from '../../../engine/summary/reasons.ts';
-import { hasBypass } from '../../../engine/promotion/finishing.ts';
 import { ReconcileError } from '../../base/reconcileError.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { keepLastApplied } from '../applying/keepLastApplied.ts';
@@ -32,7 +31,11 @@ export async function passGuards(context: RolloutContext, prepared: Prepared): P
   if (attempt === undefined || !isNewVersion(context, attempt)) return {};
   refuseUnguarded(context);
 
-  const stop = (await closedWindow(run, attempt)) ?? unfinishedSignals(run.release, attempt);
+  // A hotfix waits for neither. Its attempt ends with its render, so the next commit waits again.
+  const stop =
+    attempt.isBypassing === true
+      ? undefined
+      : ((await closedWindow(run)) ?? unfinishedSignals(run.release, attempt));
   if (stop !== undefined) return merged({ stop }, await keepLastApplied(run, current, jobs));
 
   // The time limits for other Releases start when this wait ends.
@@ -51,12 +54,7 @@ function isNewVersion({ run: { release }, current, hooks }: RolloutContext, atte
   return current.purpose === 'Sync' && !hasBegun && !isReturn(release, current);
 }
 
-async function closedWindow(
-  { services, release, signal }: ReleaseRun,
-  attempt: Attempt,
-): Promise<ReconcileError | undefined> {
-  // A request is active for only one render, so a bypass does not carry over to the next commit.
-  if (hasBypass(release.status, attempt.request)) return undefined;
+async function closedWindow({ services, release, signal }: ReleaseRun): Promise<ReconcileError | undefined> {
   const closure = await services.policies.closureFor(release, services.now, signal);
   if (closure === undefined) return undefined;
   const isWatched = closure.policy !== undefined && services.command === undefined;

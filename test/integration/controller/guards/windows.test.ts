@@ -76,10 +76,25 @@ test('A freeze holds new versions, but neither drift nor a revert, and a bypass 
 
   await push(1);
   await expect.poll(() => runningIn(releases)).toBe(1);
-  await push(4);
+  // The version that the revert has taken back is new again.
+  await push(2);
   await releases.ready('WaitingForWindow');
+  await run('freeze', '--for', '1s', '--reason', 'shorter');
+  expect((await run('release', 'why', 'app')).stdout).toContain('the window sale');
   await run('freeze', '--for', '0');
-  await expect.poll(() => runningIn(releases)).toBe(4);
+  await expect.poll(() => runningIn(releases)).toBe(2);
+});
+
+test('A hotfix that waits for a dependency keeps its bypass through later requests', async () => {
+  const push = await fromGit(releases);
+  await freeze();
+  await releases.patch({ spec: { syncPolicy: { dependsOn: [{ name: 'missing' }] } } });
+  await run('release', 'sync', 'app', '--revision', await push(2), '--bypass', '--reason', 'INC-7');
+  await releases.ready('WaitingForDependency');
+  await releases.requestSync('pipeline', { force: true });
+  await releases.until(({ status }) => status?.attempt?.request?.id === 'pipeline');
+  await releases.patch({ spec: { syncPolicy: { dependsOn: null } } });
+  await expect.poll(() => runningIn(releases)).toBe(2);
 });
 
 test('`apply` exits at once if the window opens after its timeout, waits if it opens before, and takes --bypass', async () => {

@@ -58,6 +58,7 @@ test.each([
   ],
   [['b DryRunFailed', 'a Applied', 'b DryRunFailed'], 'Failed Recovered Succeeded Failed'],
   [['a Applied', 'b DryRunFailed', 'a Applied', 'b DryRunFailed', 61], 'Succeeded Failed Recovered Failed'],
+  [['a SignalsUndecided', 'a SignalFailed', 'a RolledBack'], 'Failed Failed'],
   [['a ClusterUnavailable', 'a WaitingForWaveHealth', 'a Retrying'], ''],
 ])('%j is announced as "%s"', (steps, events) => {
   expect(eventsOf(steps)).toBe(events);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Release } from '../../../../api/release.ts';
 import type { ReleaseSignal } from '../../../../api/releaseSignals.ts';
 import { signalProblems } from '../../../../engine/admission/signals.ts';
 import {
@@ -8,7 +9,8 @@ import {
   NO_ANSWERS,
   plainAnswer,
 } from '../../../../engine/signals/answers.ts';
-import { judgedRecord } from '../../../../engine/signals/record.ts';
+import { judgedRecord, newRecord } from '../../../../engine/signals/record.ts';
+import { signalsStateOf } from '../../../../engine/signals/state.ts';
 import { delayMsOf, everyMsOf, passingAnswersOf } from '../../../../engine/signals/timing.ts';
 
 const signalOf = (fields: Partial<ReleaseSignal> = {}, query = 'errors'): ReleaseSignal => ({
@@ -145,4 +147,31 @@ test('Admission rejects signals that could never pass a version', () => {
   expect(problemsOf(signalOf({ min: 2 }))).toContain('min is above max');
   expect(problemsOf(signalOf({ delay: '2h' }))).toContain('at most 1h');
   expect(problemsOf(signalOf(), { wait: false })).toContain('remove wait or signals');
+});
+
+test.each<[string, Record<string, number>, Record<string, number>, string]>([
+  ['far worse than a blip at its baseline', { a: 100 }, { a: 1.1 }, 'Bad'],
+  ['worse in a new pod than in the one before', { new: 100 }, { old: 1.1 }, 'Bad'],
+  ['still better than the version that it fixes', { a: 1.2 }, { a: 100 }, 'AlreadyBad'],
+])('A signal that has held, and is then %s', (_, now, before, is) => {
+  expect(comparedAnswer(signalOf(), seriesOf(now), seriesOf(before), true).is).toBe(is);
+});
+
+test.each<[string, string[], string, string]>([
+  ['the version before', ['v2', 'v1'], 'v1', 'NotNeeded'],
+  ['a version that a revert has taken back', ['v1', 'v2', 'v1'], 'v2', 'Pending'],
+  ['that version, while it runs again', ['v2?', 'v1', 'v2', 'v1'], 'v2', 'Pending'],
+  ['that version, after it has passed again', ['v2', 'v1', 'v2', 'v1'], 'v2', 'NotNeeded'],
+  ['a second revert', ['v2', 'v1', 'v2', 'v1'], 'v1', 'NotNeeded'],
+  ['the target of an automatic rollback', ['v2', 'v3?', 'v2', 'v1'], 'v2', 'NotNeeded'],
+])('The signals of %s', (_, applied, renderRef, state) => {
+  const history = applied.map((name) => ({ renderRef: name.replace('?', ''), unproven: name.endsWith('?') }));
+  const release = { spec: { healthAssessment: { signals: [signalOf()] } }, status: { history } };
+  expect(signalsStateOf(release as Release, renderRef)).toBe(state);
+});
+
+test('A forced sync of a failed version keeps its baseline', () => {
+  const signals = { renderRef: 'v2', state: 'Failed', baselineAt: '2027-01-01T10:00:00.000Z' };
+  const release = { spec: {}, status: { signals, lastSuccessful: { renderRef: 'v2' } } } as Release;
+  expect(newRecord(release, 'v2', Date.parse('2027-01-01T11:00:00Z')).baselineAt).toBe(signals.baselineAt);
 });

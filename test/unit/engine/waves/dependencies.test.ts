@@ -144,3 +144,31 @@ test.each([
   const render = { inputs: comparable({ source }, inputsAt('new')), since: 0 };
   expect(judgeDependencies(shop, new Map([['shop/vault', vault]]), render, 0) === undefined).toBe(passes);
 });
+
+test.each([
+  ['a Release with another source', 'WaitingForWindow', { git: { url: 'other' } }, false, false],
+  ['the same commit', 'WaitingForWindow', source, false, true],
+  ['a revert in the same source', 'WaitingForWindow', source, true, false],
+  ['a revert', 'WaitingForSignals', source, true, false],
+  ['a revert', 'DryRunFailed', source, true, true],
+])('Whether %s waits for a healthy dependency with %s', (_, reason, own, isReturn, waits) => {
+  const conditions = [
+    { type: 'Ready', status: 'False', reason },
+    { type: 'Applied', status: 'False', reason },
+    { type: 'Healthy', status: 'True' },
+  ].map((condition) => ({ ...condition, observedGeneration: 1 }));
+  const versions = { lastAttempted: { renderRef: 'new' }, lastSuccessful: { renderRef: 'old' } };
+  const ingress = release('ingress', {
+    spec: { source },
+    status: { conditions, inputs: inputsAt('new'), ...versions },
+  });
+  const app = release('app', { spec: { source: own, syncPolicy: { dependsOn: [{ name: 'ingress' }] } } });
+  const inputs = comparable({ source: own }, sourceInputs({ source: own }, { own: { revision: 'new' } }));
+  const unmet = judgeDependencies(
+    app,
+    new Map([['shop/ingress', ingress]]),
+    { inputs, since: 0, isReturn },
+    0,
+  );
+  expect(unmet !== undefined).toBe(waits);
+});
