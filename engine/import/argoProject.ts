@@ -16,23 +16,35 @@ export function limitsOn({ object: application }: Foreign, { all }: ImportContex
   const findings: Finding[] = [];
   const input = all.map(({ object }) => object);
   const name = textAt(application, '/spec/project') ?? 'default';
-  const projects = input.filter(({ kind }) => kind === 'AppProject');
-  const named = projects.filter(({ metadata }) => mayMatch(metadata.name, name));
-  if (named.length === 0) {
+  const { own, global } = projectsOf(application, input);
+  if (own.length === 0) {
     const why = `the AppProject ${name} is not in the input: add it, or its sync windows, limits and signatureKeys are lost`;
     findings.push({ field: 'spec.project', fate: 'note', why });
   }
-  // Several instances of Argo CD may each have one.
-  const beside = named.filter(({ metadata }) => metadata.namespace === application.metadata.namespace);
-  const global = input.flatMap((one) => textAt(one, '/data/globalProjects')?.split(/[^\w.-]+/) ?? []);
-  const inherited = projects.filter(({ metadata }) => global.includes(metadata.name));
-  for (const { metadata, spec } of new Set([...(beside.length > 0 ? beside : named), ...inherited])) {
+  for (const { metadata, spec } of new Set([...own, ...global])) {
     const project = Fields.of(spec, `AppProject ${metadata.name}: spec`, findings);
     // Those of the project with its name are translated.
     if (metadata.name === name) for (const field of ['signatureKeys', 'sourceIntegrity']) project.take(field);
-    readProject(project, application);
+    readProject(project);
   }
   return [...findings, ...input.flatMap((secret) => limitsOfCluster(secret, application))];
+}
+
+/** The projects that may be that of an Application, and those from which other projects inherit. */
+export function projectsOf(
+  application: KubeObject,
+  input: readonly KubeObject[],
+): Record<'own' | 'global', KubeObject[]> {
+  const name = textAt(application, '/spec/project') ?? 'default';
+  const projects = input.filter(({ kind }) => kind === 'AppProject');
+  const named = projects.filter(({ metadata }) => mayMatch(metadata.name, name));
+  // Several instances of Argo CD may each have one.
+  const beside = named.filter(({ metadata }) => metadata.namespace === application.metadata.namespace);
+  const global = input.flatMap((one) => textAt(one, '/data/globalProjects')?.split(/[^\w.-]+/) ?? []);
+  return {
+    own: beside.length > 0 ? beside : named,
+    global: projects.filter(({ metadata }) => global.includes(metadata.name)),
+  };
 }
 
 /** If in doubt, it does. The text of a set has placeholders. */
@@ -42,23 +54,13 @@ function mayMatch(pattern: string, text: string | undefined): boolean {
   );
 }
 
-function readProject(project: Fields, application: KubeObject): void {
-  const namespace = textAt(application, '/spec/destination/namespace');
-  const isForIt = (window: Fields): boolean =>
-    window.texts('applications').some((one) => mayMatch(one, application.metadata.name)) ||
-    window.texts('namespaces').some((one) => mayMatch(one, namespace ?? '')) ||
-    // A cluster has a name and an address, and the Application gives only one of them.
-    window.texts('clusters').length > 0;
+function readProject(project: Fields): void {
+  // argoWindows.ts translates them.
+  project.take('syncWindows');
   const listOf = (field: string): Fields[] => {
     project.take(field);
     return project.list(field);
   };
-  if (listOf('syncWindows').some(isForIt))
-    project.report(
-      'edit',
-      'syncWindows',
-      'a Release ignores sync windows, and deploys at any time: set syncPolicy.mode to Manual, or use a Fleet with windows (docs/reference/fleet.md)',
-    );
   const allowsAll = (field: string, ...keys: string[]): boolean =>
     listOf(field).some(
       (one) => keys.every((key) => one.text(key) === '*') && (one.text('name') ?? '*') === '*',

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject, ObjectKey, ObjectMeta } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
+import type { ReleasePolicy } from '../../api/releasePolicy.ts';
 import { isMap } from '../objects/value.ts';
 import { EXACT_VERSION } from '../source/place.ts';
 import type { SharedLogin } from '../source/sharedLogin.ts';
@@ -82,8 +83,10 @@ export interface Imported {
   from: Foreign;
   /** Undefined if it cannot be one; then the findings say why. */
   release: Release | undefined;
-  /** A ReleaseSet or a Cluster in place of a Release. */
+  /** A ReleaseSet, a Cluster or a ReleasePolicy in place of a Release. */
   made?: KubeObject;
+  /** The policy with its sync windows, and the project that has them. Several applications can share it. */
+  policy?: { from: Foreign; object: ReleasePolicy } | undefined;
   /** For a set: which source of objects it has, from 0. */
   part?: number;
   findings: Finding[];
@@ -110,7 +113,12 @@ export function withoutRelease(from: Foreign, why: string, field = 'the object')
 
 /** A Release of fields that may be undefined. It has to be validated. */
 export function releaseWith(
-  metadata: { name: string; namespace: string; annotations?: object | undefined },
+  metadata: {
+    name: string;
+    namespace: string;
+    labels?: object | undefined;
+    annotations?: object | undefined;
+  },
   spec: Record<string, unknown>,
 ): Release {
   return defined({ apiVersion: API_VERSION, kind: 'Release', metadata, spec }) as Release;

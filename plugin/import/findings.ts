@@ -16,6 +16,10 @@ export function lossesOf({ findings }: Imported): string[] {
   return [...new Set([...of('edit', 'needs an edit'), ...of('differs', 'differs')])];
 }
 
+export function isPolicy({ made }: Imported): boolean {
+  return made?.kind === 'ReleasePolicy';
+}
+
 export function needsEdit({ findings }: Imported): boolean {
   return findings.some(({ fate }) => fate === 'edit');
 }

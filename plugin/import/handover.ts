@@ -7,7 +7,7 @@ import type { Imported, CommandWords } from '../../engine/import/imported.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
 import { type Automations, automationSteps, farewellOf } from './automation.ts';
 import { inCheckout } from './definitions.ts';
-import { needsEdit } from './findings.ts';
+import { isPolicy, needsEdit } from './findings.ts';
 import type { Handover, Phase } from './script.ts';
 import { policyOf } from '../../engine/objects/policy.ts';
 
@@ -102,7 +102,7 @@ export function handover(
             'Directly before the next step, compare with the cluster again: the other tool may have deployed a later version, which the',
             'handover would take back. If that is so, make a new export if you use one, and import again.',
           ],
-          before: BEFORE_THE_STOP,
+          before: all.some(isPolicy) ? `${BEFORE_THE_STOP} ${IN_A_WINDOW}` : BEFORE_THE_STOP,
           steps: [written === undefined ? verify : [...verify, '--write', written.folder, '--check']],
           ...verifying,
         },
@@ -161,6 +161,9 @@ const PLACEHOLDERS: readonly (readonly [RegExp, string])[] = [
 const BEFORE_THE_STOP =
   'The other tool is stopped next. If something that you do not import applies its applications from Git, make the same changes there: otherwise they come back. If they are not in Git, save them, to be able to go back.';
 
+const IN_A_WINDOW =
+  'Continue only while the sync windows are open: a Release with a closed ReleasePolicy waits, and takes nothing over.';
+
 const WHY_THIS_GRANT =
   'cluster-admin is what Argo CD and Flux usually have. To keep the Releases of a namespace inside it, give that one --grant edit.';
 
@@ -193,6 +196,7 @@ function pushOf({ folder, root, fileOf }: Written): Phase[] {
 function grantsFor(all: readonly Imported[]): CommandWords[] {
   const usesDefault = (object: KubeObject): boolean =>
     object.kind !== 'Cluster' &&
+    object.kind !== 'ReleasePolicy' &&
     (textAt(object, '/spec/serviceAccountName') ??
       textAt(object, '/spec/template/spec/serviceAccountName')) === undefined;
   const objects = all.flatMap(({ release, made }) => release ?? made ?? []).filter(usesDefault);

@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises';
+import { withPolicies } from '../../engine/import/argoWindows.ts';
 import { importHelm } from '../../engine/import/helm.ts';
 import { Fields } from '../../engine/import/fields.ts';
 import { orderByWaves } from '../../engine/import/syncWaves.ts';
@@ -25,7 +26,7 @@ import { objectsIn } from './input.ts';
 import { followed, type Input } from './follow.ts';
 import { progressOn } from './progress.ts';
 import { isA } from '../offline/diskTree.ts';
-import { discreet, lossesOf, needsEdit, tally, warningsOf } from './findings.ts';
+import { discreet, isPolicy, lossesOf, needsEdit, tally, warningsOf } from './findings.ts';
 import { handover } from './handover.ts';
 import { importText } from './output.ts';
 import { scriptOf } from './script.ts';
@@ -83,9 +84,12 @@ export const importCommand: Command = async (call) => {
     for (const text of warningsOf(written ? [...all, written.root] : all)) warn(text);
   const made = all.filter(({ release }) => release !== undefined);
   const sets = all.filter((one) => one.made?.kind === 'ReleaseSet');
+  const { length: policies } = all.filter(isPolicy);
+  const withWindows =
+    policies === 0 ? '' : `${policies} ${policies === 1 ? 'ReleasePolicy' : 'ReleasePolicies'}; `;
   const lost = all.filter((one) => (one.release ?? one.made) === undefined).length;
   io.stderr.write(
-    `${sets.length === 0 ? '' : `${tally(sets, 'ReleaseSet')}; `}${tally(made, 'Release')}; ${lost} not imported\n`,
+    `${sets.length === 0 ? '' : `${tally(sets, 'ReleaseSet')}; `}${tally(made, 'Release')}; ${withWindows}${lost} not imported\n`,
   );
   const hasFailed =
     (flags.check && written?.isOutOfDate === true) ||
@@ -145,7 +149,9 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
   ];
   if (imported.length > 0)
     return {
-      all: imported,
+      all: await Promise.all(
+        withPolicies(imported).map(async (one) => (isPolicy(one) ? await validated(one) : one)),
+      ),
       checkouts,
       automations: automationsIn(input, definitions),
       exports: flags.check ? await checkExports(input, definitions, io.env) : undefined,

@@ -58,7 +58,11 @@ export function stateOf(wanted: WantedFile | undefined, found: string | undefine
   return input === digestOf(canonicalJson(wanted.object)) ? 'Edited' : 'Behind';
 }
 
-const ENDINGS: Readonly<Record<string, string>> = { ReleaseSet: '_set', Cluster: '_cluster' };
+const ENDINGS: Readonly<Record<string, string>> = {
+  ReleaseSet: '_set',
+  Cluster: '_cluster',
+  ReleasePolicy: '_policy',
+};
 
 /** Paths below the folder. No name in Kubernetes has an underscore, and a name that needs an edit can be any text. */
 export function pathsOf(objects: readonly KubeObject[]): string[] {

@@ -6,6 +6,7 @@ import type { KubeObject } from '../../../api/object.ts';
 import { count } from '../../../api/text.ts';
 import { CliProblem } from '../../../client/base/problem.ts';
 import { printable } from '../../../client/text/text.ts';
+import { WINDOWS_LABEL } from '../../../engine/import/argoWindows.ts';
 import type { Imported } from '../../../engine/import/imported.ts';
 import { YAML_FILE } from '../../../engine/source/files.ts';
 import type { Invocation } from '../../cli/command.ts';
@@ -99,7 +100,20 @@ function compare(
     .map(({ from: { object } }) => `# From ${object.kind} ${object.metadata.name} `);
   const isLeft = (text: string): boolean => isMarked(text) && !failing.some((start) => text.includes(start));
   const left = [...found].flatMap(([path, text]) => (wanted.has(path) || !isLeft(text) ? [] : path));
-  return [...wanted.keys(), ...left].sort().map((path) => ({
+  const isReplaced = (path: string, text: string): boolean =>
+    (wanted.has(path) || left.includes(path)) &&
+    ['Outdated', 'Gone'].includes(stateOf(wanted.get(path), text));
+  const staying = [...found].flatMap(([path, text]) =>
+    isReplaced(path, text) || path.endsWith('_policy.yaml') ? [] : text,
+  );
+  // Without its policy, a Release whose file stays as it is would deploy at any time.
+  const isInUse = (path: string): boolean => {
+    const [, policy] = /([^/]+)_policy\.yaml$/.exec(path) ?? [];
+    const label = `${WINDOWS_LABEL}: ${policy ?? ''}`;
+    const beside = `namespace: ${dirname(path)}`;
+    return policy !== undefined && staying.some((text) => text.includes(label) && text.includes(beside));
+  };
+  return [...wanted.keys(), ...left.filter((path) => !isInUse(path))].sort().map((path) => ({
     path,
     wanted: wanted.get(path),
     state: stateOf(wanted.get(path), found.get(path)),

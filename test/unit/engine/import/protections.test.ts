@@ -41,10 +41,10 @@ const ALL = '[{group: "*", kind: "*"}]';
 const STORE = 'destinations: [{server: "*", namespace: store}]';
 
 test.each([
-  ['syncWindows: [{kind: deny, applications: ["*"]}]', 'syncWindows'],
-  ['syncWindows: [{kind: allow, applications: [other], namespaces: ["st?re"]}]', 'syncWindows'],
-  ['syncWindows: [{kind: deny, applications: ["{shop,cart}"]}]', 'syncWindows'],
-  ['syncWindows: [{kind: deny, clusters: ["https://kubernetes.default.svc"]}]', 'syncWindows'],
+  ['syncWindows: [{kind: deny, applications: ["*"]}]', 'syncWindows[0]'],
+  ['syncWindows: [{kind: allow, applications: [other], namespaces: ["st?re"]}]', 'syncWindows[0]'],
+  ['syncWindows: [{kind: deny, applications: ["{shop,cart}"]}]', 'syncWindows[0]'],
+  ['syncWindows: [{kind: deny, clusters: ["https://kubernetes.default.svc"]}]', 'syncWindows[0]'],
   ['destinationServiceAccounts: [{defaultServiceAccount: a}]', 'destinationServiceAccounts'],
   ['namespaceResourceBlacklist: [{kind: ResourceQuota}]', 'namespaceResourceBlacklist'],
   ['namespaceResourceWhitelist: [{group: apps, kind: "*"}]', 'namespaceResourceWhitelist'],
