@@ -1,16 +1,7 @@
 // Judges a week of promotions by what ran where, and by what people did. It reads no status.
-import { POD_START, type SimulatedStage, type Version } from './stage.ts';
-
-export type Rule = 'untested' | 'stepBack' | 'withdrawn' | 'starved';
-
-export class Violation extends Error {
-  readonly rule: Rule;
-
-  constructor(rule: Rule, message: string) {
-    super(`${rule}: ${message}`);
-    this.rule = rule;
-  }
-}
+import type { SimulatedStage } from './stage.ts';
+import { POD_START, type Version } from './version.ts';
+import { Violation } from './violation.ts';
 
 /** One time that a stage has started a version. */
 interface Try {
@@ -39,7 +30,7 @@ export class Judge {
     this.#heads.push({ version, at });
   }
 
-  /** Call it before each reconcile, so that a version that has been healthy for long enough counts. */
+  /** Lets a version count that has been healthy for long enough. Call it only if its signals do not hold it. */
   observe(stage: SimulatedStage, now: number): void {
     const { runs } = stage;
     const track = this.#trackOf(stage);
@@ -50,6 +41,10 @@ export class Judge {
     // A person or a new commit has made the stage run a withdrawn version again, and it has passed.
     const isOfSource = current?.isByPin === false || !stage.isPinned;
     if (isOfSource && current?.isWithdrawn === false) track.withdrawn.delete(runs.version);
+  }
+
+  hasPassed(stage: SimulatedStage, version: Version): boolean {
+    return this.#trackOf(stage).passed.has(version);
   }
 
   started(stage: SimulatedStage, version: Version): void {

@@ -1,85 +1,105 @@
 // One stage of a promotion without a cluster. The product chooses the revision, and writes the status. The pods are a model.
-import { hash } from 'node:crypto';
+import { ACCEPTED } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import type { Release, ReleaseSpec, ReleaseStatus } from '../../api/release.ts';
+import type { ReleaseSignal } from '../../api/releaseSignals.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
+import { defined } from '../../engine/objects/value.ts';
+import { closureOf, type PolicyClosure } from '../../engine/policies/closure.ts';
 import { type Choice, choose, nextChoiceAt, type Situation } from '../../engine/promotion/choose.ts';
+import { hasOnlyBegunHooks } from '../../engine/promotion/finishing.ts';
 import { headRevisionOf } from '../../engine/promotion/seen.ts';
 import type { PromotionStage } from '../../engine/promotion/stages.ts';
 import { revertedBy } from '../../engine/promotion/withdrawals.ts';
+import { type Answer, comparedAnswer, plainAnswer } from '../../engine/signals/answers.ts';
+import type { Started } from '../../engine/signals/record.ts';
 import { namesRevision } from '../../engine/source/revisions.ts';
-import { continueAttempt } from '../../engine/status/attempt.ts';
 import { checkpointOf } from '../../engine/status/checkpoint.ts';
 import type { Progress } from '../../engine/status/progress.ts';
 import type { RenderHealth } from '../../engine/status/renderHealth.ts';
 import { statusOf } from '../../engine/status/statusOf.ts';
-import { CLEAR, orClear } from '../../engine/status/update.ts';
-
-/** What the files of a commit render. The pods of a bad version never become ready. */
-export interface Version {
-  name: string;
-  isBad: boolean;
-  renderRef: string;
-}
-
-export interface Commit {
-  revision: string;
-  version: Version;
-}
-
-/** Times are in seconds. */
-export const POD_START = 20;
-
-export function versionOf(name: string, isBad = false): Version {
-  return { name, isBad, renderRef: `sha256:${hash('sha256', name)}` };
-}
-
-export function commitOf(id: string, version: Version): Commit {
-  return { revision: `main@sha1:${hash('sha1', id)}`, version };
-}
+import { withRequestTaken } from '../../engine/status/syncRequests.ts';
+import { CLEAR } from '../../engine/status/update.ts';
+import type { Policy } from './calendar.ts';
+import { dateAt, msAt, secondsAt } from './clock.ts';
+import { MAX_ERRORS, Prometheus, type Reading } from './prometheus.ts';
+import { rollOut, type Surroundings, waitFor } from './rollout.ts';
+import { SignalCheck } from './signalSteps.ts';
+import { type Commit, POD_START, type Version } from './version.ts';
 
 /** Changes what a stage knows or decides, to show that a judge notices. */
 export interface Fault {
   situation?: (situation: Situation) => Situation;
   choice?: (choice: Choice) => Choice;
+  closure?: (closureAt: (ms: number) => PolicyClosure | undefined, ms: number) => PolicyClosure | undefined;
+  answer?: (answer: Answer) => Answer;
+  skipsVerdict?: true;
 }
 
+/** Hears what a stage does, at the moment when it does it. */
+export interface Witness {
+  rendered?: (version: Version) => void;
+  startedHook?: (version: Version) => void;
+  /** Before `runs` changes. */
+  starts?: (version: Version) => void;
+  asked?: (reading: Reading) => void;
+  wrote?: () => void;
+}
+
+/** Times are in seconds. */
 interface Settings {
   earlier?: SimulatedStage[];
   soak?: number;
   isManual?: boolean;
+  /** The range of its query, and `signalsFor`. */
+  signal?: { range: number; hold: number } | undefined;
+  /** How long its preSync hook takes. */
+  hook?: number;
+  policies?: Policy[];
+  prometheus?: Prometheus;
   fault?: Fault;
 }
 
-const PLAN = { waves: [] } as unknown as NonNullable<Progress['applied']>['plan'];
-const dateAt = (seconds: number) => new Date(Date.UTC(2027, 0, 4) + seconds * 1000);
+/** More reconciles at one time are a loop. */
+const MAX_RECONCILES = 20;
 
 export class SimulatedStage {
   readonly name: string;
   readonly earlier: SimulatedStage[];
   readonly soak: number;
+  readonly signal: Settings['signal'];
+  readonly hook: number;
+  readonly policies: Policy[];
   release: Release;
   hasLaterStage = false;
   /** What its pods run, and since when. */
   runs: { version: Version; since: number } | undefined;
+  /** When a timer or the end of a hook wakes it. */
+  dueAt = Infinity;
+  witness: Witness = {};
   /** The last poll of the source. */
   #polled: { commit: Commit; at: number } | undefined;
   readonly #commits: ReadonlyMap<string, Commit>;
+  /** By their digests. */
+  readonly #renders = new Map<string, Version>();
+  readonly #prometheus: Prometheus;
+  readonly #signals = new SignalCheck((signal, record, ms) => this.#ask(signal, record, secondsAt(ms)));
   readonly #fault: Fault;
   #pinned: Version | undefined;
   #request: SyncRequest | undefined;
 
   /** @param commits all that were ever pushed, by their revisions */
-  constructor(
-    name: string,
-    commits: ReadonlyMap<string, Commit>,
-    { earlier = [], soak = 0, isManual = false, fault = {} }: Settings = {},
-  ) {
+  constructor(name: string, commits: ReadonlyMap<string, Commit>, settings: Settings = {}) {
+    const { earlier = [], isManual = false, signal } = settings;
     this.name = name;
     this.earlier = earlier;
-    this.soak = soak;
+    this.soak = settings.soak ?? 0;
+    this.signal = signal;
+    this.hook = settings.hook ?? 0;
+    this.policies = settings.policies ?? [];
     this.#commits = commits;
-    this.#fault = fault;
+    this.#prometheus = settings.prometheus ?? new Prometheus();
+    this.#fault = settings.fault ?? {};
     for (const stage of earlier) stage.hasLaterStage = true;
     const spec: ReleaseSpec = {
       source: { git: { url: 'https://git.example/shop.git', branch: 'main' } },
@@ -87,6 +107,9 @@ export class SimulatedStage {
         mode: isManual ? 'Manual' : 'Automatic',
         promoteFrom: earlier.map((stage) => ({ name: stage.name })),
       },
+      ...(signal && {
+        healthAssessment: { signalsFor: `${signal.hold}s`, signals: [signalOf(signal.range)] },
+      }),
     };
     this.release = {
       apiVersion: API_VERSION,
@@ -106,6 +129,11 @@ export class SimulatedStage {
 
   get isSuspended(): boolean {
     return this.release.spec.suspend === true;
+  }
+
+  /** The head of the source at the last poll. */
+  get head(): Commit | undefined {
+    return this.#polled?.commit;
   }
 
   /** @returns whether the source has moved since the last poll */
@@ -132,6 +160,17 @@ export class SimulatedStage {
     this.release = { ...this.release, spec: { ...this.release.spec, suspend } };
   }
 
+  accept({ renderRef }: Version): void {
+    const annotations = { [ACCEPTED]: JSON.stringify({ renderRef, reason: 'checked by hand' }) };
+    this.release = { ...this.release, metadata: { ...this.release.metadata, annotations } };
+  }
+
+  /** The next controller has no answers, and reconciles each Release. */
+  restart(): void {
+    this.#signals.forget();
+    this.dueAt = -Infinity;
+  }
+
   /** Only the checkpoint survives. */
   restore(): void {
     const { status } = JSON.parse(checkpointOf(this.release, this.release.status ?? {})) as {
@@ -146,116 +185,141 @@ export class SimulatedStage {
     return now < this.runs.since + POD_START + this.soak ? 'Soaking' : 'Healthy';
   }
 
-  /** Reconciles until no further reconcile is due at once. @param onRender hears of each version that is rendered */
-  reconcile(now: number, onRender: (version: Version) => void = () => undefined): void {
-    for (let isDue = true; isDue;) {
-      const healthy = this.phaseAt(now) === 'Healthy' ? this.runs?.version : undefined;
-      const health = healthy && this.#health(healthy, now);
-      const progress = this.#progress(now, onRender);
-      // A version that the source has moved on from gets its verdict in steps of its own.
-      if (
-        health !== undefined &&
-        progress.choice !== undefined &&
-        progress.render?.renderRef !== health.renderRef
-      ) {
-        const passing = {
-          health,
-          healthy: { renderRef: health.renderRef ?? '', revision: '' },
-          ready: 'unchanged',
-        } as const;
-        this.release = { ...this.release, status: statusOf(this.release, passing, dateAt(now)) };
-      }
-      this.release = { ...this.release, status: statusOf(this.release, progress, dateAt(now)) };
-      isDue = nextChoiceAt(this.release, progress.choice, dateAt(now).getTime()) === dateAt(now).getTime();
-    }
+  write(status: ReleaseStatus): void {
+    this.release = { ...this.release, status };
+    this.witness.wrote?.();
   }
 
-  #progress(now: number, onRender: (version: Version) => void): Progress {
+  /** Reconciles until no further reconcile is due at once. */
+  reconcile(now: number): void {
+    for (let count = 0; count < MAX_RECONCILES; count++) {
+      this.dueAt = Infinity;
+      const progress = this.#progress(now);
+      this.write(statusOf(this.release, progress, dateAt(now)));
+      this.#requeueAt(nextChoiceAt(this.release, progress.choice, msAt(now)) ?? Infinity);
+      if (this.dueAt > now) return;
+    }
+    throw new Error(`${this.name} reconciles without end`);
+  }
+
+  #requeueAt(ms: number): void {
+    this.dueAt = Math.min(this.dueAt, secondsAt(ms));
+  }
+
+  #progress(now: number): Progress {
     const stages = this.earlier.map(({ name, release }): PromotionStage => ({
       key: `shop/${name}`,
       release,
     }));
     const given = this.#request;
     this.#request = undefined;
-    if (this.isSuspended || this.#polled === undefined) return { stages, ...this.#waiting('Suspended', now) };
+    if (this.isSuspended || this.#polled === undefined)
+      return {
+        stages,
+        stop: waitFor('Suspended'),
+        ...defined({ health: this.#health(now) }),
+        isOfEarlier: true,
+      };
     if (this.#pinned !== undefined) {
       const { renderRef } = this.#pinned;
-      return { stages, pin: { renderRef }, attempt: CLEAR, ...this.#apply(this.#pinned, '', now) };
+      this.#renders.set(renderRef, this.#pinned);
+      return rollOut(this, this.#around(now), {
+        stages,
+        pin: { renderRef },
+        render: { renderRef, revision: '' },
+      });
     }
 
     const head = headRevisionOf(this.release, this.#polled.commit.revision, dateAt(this.#polled.at));
-    const situation = { head, stages, hasLaterStage: this.hasLaterStage };
-    let [request, choice] = [given, this.#choose({ ...situation, request: given }, onRender)];
-    if (request?.revision !== undefined && !namesRevision(request.revision, choice.taken.revision))
-      [request, choice] = [undefined, this.#choose({ ...situation, request: undefined }, onRender)];
-
-    const { revision } = choice.taken;
-    const version = this.#versionAt(revision);
-    onRender(version);
-    const { renderRef } = version;
-    const isApplied = this.runs?.version === version;
-    const { attempt } = continueAttempt(this.release, {
-      renderRef,
-      isApplied,
-      request,
-      now: dateAt(now).toISOString(),
+    const { request, choice } = this.#takeRequest(given, now, (one) => {
+      const isWindowClosed = hasOnlyBegunHooks(this.release) && this.#closure(now) !== undefined;
+      return this.#choose({ head, stages, hasLaterStage: this.hasLaterStage, isWindowClosed, request: one });
     });
-    const found = {
-      choice,
-      revision,
-      render: { renderRef, revision },
-      pin: CLEAR,
-      attempt: orClear(attempt),
-    } as const;
-    if (!isApplied && choice.hold !== undefined)
-      return { ...found, ...this.#waiting('WaitingForPromotion', now) };
-    if (!isApplied && this.isManual && attempt?.request === undefined)
-      return { ...found, ...this.#waiting('WaitingForSync', now) };
-    return { ...found, requestResult: 'Applied', ...this.#apply(version, revision, now) };
+    const { revision } = choice.taken;
+    const render = { renderRef: this.#render(revision).renderRef, revision };
+    return rollOut(this, this.#around(now), { choice, revision, render, pin: CLEAR }, request);
   }
 
-  #choose(given: Situation, onRender: (version: Version) => void): Choice {
+  /** A request that names a revision is only taken if the choice has it, as in controller/release/start/begin.ts. */
+  #takeRequest(
+    request: SyncRequest | undefined,
+    now: number,
+    chooseFor: (request: SyncRequest | undefined) => Choice,
+  ): { request: SyncRequest | undefined; choice: Choice } {
+    if (request === undefined) return { request, choice: chooseFor(undefined) };
+    const take = () => this.write(withRequestTaken(this.release, request, dateAt(now).toISOString()));
+    const { revision: asked } = request;
+    if (asked === undefined) take();
+    const choice = chooseFor(request);
+    if (asked === undefined) return { request, choice };
+
+    if (![choice.taken, choice.next].some((one) => one !== undefined && namesRevision(asked, one.revision)))
+      return { request: undefined, choice: chooseFor(undefined) };
+    take();
+    return { request, choice };
+  }
+
+  #choose(given: Situation): Choice {
     const situation = this.#fault.situation?.(given) ?? given;
     let choice = choose(this.release, situation);
     if (choice.contender !== undefined) {
-      const version = this.#versionAt(choice.contender.revision);
-      onRender(version);
-      const isReverted = revertedBy(this.release, version).length > 0;
+      const isReverted = revertedBy(this.release, this.#render(choice.contender.revision)).length > 0;
       choice = choose(this.release, { ...situation, isReverted });
     }
     return this.#fault.choice?.(choice) ?? choice;
   }
 
-  #versionAt(revision: string): Version {
-    const commit = this.#commits.get(revision);
-    if (commit === undefined) throw new Error(`${revision} was never pushed`);
-    return commit.version;
+  #render(revision: string): Version {
+    const { version } = this.#commits.get(revision) ?? {};
+    if (version === undefined) throw new Error(`${revision} was never pushed`);
+    this.#renders.set(version.renderRef, version);
+    this.witness.rendered?.(version);
+    return version;
   }
 
-  #apply(version: Version, revision: string, now: number): Progress {
-    const isNew = this.runs?.version !== version;
-    if (isNew) this.runs = { version, since: now };
-    const render = { renderRef: version.renderRef, revision };
+  #around(now: number): Surroundings {
+    const rendered = (renderRef: string) => this.#renders.get(renderRef) as Version;
     return {
-      render,
-      applied: { render, by: isNew ? 'Sync' : 'EarlierReconcile', plan: PLAN },
-      health: this.#health(version, now),
-      healthy: this.phaseAt(now) === 'Healthy' ? render : CLEAR,
+      now: dateAt(now),
+      signals: this.#signals,
+      hookMs: this.hook * 1000,
+      waitsForVerdict: this.#fault.skipsVerdict !== true,
+      closure: () => this.#closure(now),
+      health: () => this.#health(now),
+      startHook: (renderRef) => this.witness.startedHook?.(rendered(renderRef)),
+      apply: (renderRef) => this.#apply(rendered(renderRef), now),
+      requeueAt: (ms) => this.#requeueAt(ms),
     };
   }
 
-  #waiting(reason: 'Suspended' | 'WaitingForPromotion' | 'WaitingForSync', now: number): Progress {
-    const stop = {
-      reason,
-      message: '',
-      failure: '',
-      resume: 'event',
-      isNotApplied: false,
-    } as unknown as Progress['stop'];
-    return { stop, ...(this.runs && { health: this.#health(this.runs.version, now), isOfEarlier: true }) };
+  #apply(version: Version, now: number): void {
+    if (this.runs?.version === version) return;
+    this.witness.starts?.(version);
+    this.runs = { version, since: now };
+    this.#prometheus.scrape(this.name, version, now);
   }
 
-  #health({ renderRef }: Version, now: number): RenderHealth {
+  #closure(now: number): PolicyClosure | undefined {
+    const objects = this.policies.map(({ object }) => object);
+    const { closure = (closureAt, ms) => closureAt(ms) } = this.#fault;
+    return closure((ms) => closureOf(objects, ms), msAt(now));
+  }
+
+  #ask(signal: ReleaseSignal, { baselineAt }: Started, now: number): Answer {
+    const range = this.signal?.range ?? 0;
+    const { result, reading } = this.#prometheus.query(this.name, range, now);
+    this.witness.asked?.(reading);
+    const baseline = () => this.#prometheus.queryPast(this.name, range, secondsAt(Date.parse(baselineAt)));
+    const answer: Answer =
+      result === undefined
+        ? { is: 'Missing', why: 'the server is down' }
+        : (plainAnswer(signal, result) ?? comparedAnswer(signal, result, baseline()));
+    return this.#fault.answer?.(answer) ?? answer;
+  }
+
+  #health(now: number): RenderHealth | undefined {
+    if (this.runs === undefined) return undefined;
+    const { renderRef } = this.runs.version;
     const phase = this.phaseAt(now);
     const healthy = Number(phase === 'Healthy');
     return {
@@ -268,4 +332,9 @@ export class SimulatedStage {
       message: '',
     };
   }
+}
+
+function signalOf(range: number): ReleaseSignal {
+  const query = range === 0 ? 'error_ratio' : `sum(rate(errors_total[${range}s]))`;
+  return { name: 'errors', max: MAX_ERRORS, prometheus: { server: 'main', query } };
 }

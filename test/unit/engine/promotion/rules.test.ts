@@ -9,7 +9,8 @@ import { revertedBy, takenAfterPin } from '../../../../engine/promotion/withdraw
 import { revisionWord } from '../../../../engine/source/revisions.ts';
 import type { RenderHealth } from '../../../../engine/status/renderHealth.ts';
 import { stagesPage } from '../../../../plugin/release/stagesPage.ts';
-import { type Commit, commitOf, SimulatedStage, versionOf } from '../../../promotion/stage.ts';
+import { SimulatedStage } from '../../../promotion/stage.ts';
+import { type Commit, commitOf, versionOf } from '../../../promotion/version.ts';
 import { promotionGrants } from '../../../../engine/installation/grants.ts';
 
 const [ONE, TWO, THREE] = [versionOf('one'), versionOf('two'), versionOf('three')];

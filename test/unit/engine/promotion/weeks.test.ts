@@ -1,17 +1,47 @@
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
-import { type Rule, Violation } from '../../../promotion/judge.ts';
+import { SITUATIONS } from '../../../promotion/coverage.ts';
 import type { Fault } from '../../../promotion/stage.ts';
+import { type Rule, Violation } from '../../../promotion/violation.ts';
 import { type Mood, playWeek } from '../../../promotion/week.ts';
 import { repeats, SEED } from '../../../support/size.ts';
 
-test.each<[Mood, number]>([
-  ['rough', repeats({ short: 40, long: 4_000 })],
-  ['calm', repeats({ short: 10, long: 1_000 })],
-])('In %s weeks, each stage starts only what it may (%i weeks)', { timeout: 900_000 }, (mood, weeks) => {
-  let starts = 0;
-  for (let week = 0; week < weeks; week++) starts += playWeek(SEED + week, mood);
-  expect(starts).toBeGreaterThan(weeks);
+/** Plays all weeks, so that one run names each seed that fails. */
+function play(mood: Mood, weeks: number) {
+  const counts = new Map<string, number>();
+  const reached = (situation: string) => counts.set(situation, (counts.get(situation) ?? 0) + 1);
+  const violations = Array.from({ length: weeks }, (_, week) => SEED + week).flatMap((seed) => {
+    const violation = violationIn(seed, mood, { reached });
+    return violation === undefined ? [] : [{ seed, violation }];
+  });
+  const broken = violations.map(({ seed, violation }) => `${seed}: ${violation.rule}`);
+  expect(broken, violations[0]?.violation.message).toEqual([]);
+  return counts;
+}
+
+function violationIn(...week: Parameters<typeof playWeek>): Violation | undefined {
+  try {
+    playWeek(...week);
+    return undefined;
+  } catch (error) {
+    if (error instanceof Violation) return error;
+    throw error;
+  }
+}
+
+const ROUGH = repeats({ short: 30, long: 4_500 });
+const CALM = repeats({ short: 5, long: 500 });
+const SLOW = { timeout: 1_800_000 };
+
+test(`In rough weeks, each stage starts and passes only what it may (${ROUGH} weeks)`, SLOW, () => {
+  const counts = play('rough', ROUGH);
+  // The rarest situation comes about once in 50 weeks, so the short form demands none.
+  const rare = SITUATIONS.filter((one) => (counts.get(one) ?? 0) < Math.floor(ROUGH / 200));
+  expect(rare).toEqual([]);
+});
+
+test(`In calm weeks, each stage gets on (${CALM} weeks)`, SLOW, () => {
+  expect(play('calm', CALM).get('production starts a version')).toBeGreaterThan(CALM);
 });
 
 const withoutWithdrawals = (release: Release): Release => ({
@@ -63,17 +93,44 @@ const FAULTS: [Rule, string, Mood, Fault][] = [
     'calm',
     { situation: (given) => ({ ...given, hasLaterStage: false }) },
   ],
+  [
+    'unproven',
+    'counts missing data as good',
+    'rough',
+    { answer: (answer) => (answer.is === 'Missing' ? { is: 'Good', value: 0 } : answer) },
+  ],
+  [
+    'cutShort',
+    'does not finish its signals',
+    'calm',
+    { situation: (given) => ({ ...given, isReverted: true }), skipsVerdict: true },
+  ],
+  [
+    'closed',
+    'reads its windows an hour late',
+    'rough',
+    { closure: (closureAt, ms) => closureAt(ms - 3_600_000) },
+  ],
+  [
+    'overslept',
+    'sets no timer for its window',
+    'rough',
+    {
+      closure: (closureAt, ms) => {
+        const closure = closureAt(ms);
+        return closure && { ...closure, until: undefined };
+      },
+    },
+  ],
+  [
+    'halfway',
+    'takes the next commit in a closed window',
+    'rough',
+    { situation: (given) => ({ ...given, isWindowClosed: false }) },
+  ],
 ];
 
-test.each(FAULTS)('The judge reports "%s" for a stage that %s', (rule, _, mood, fault) => {
-  const ruleBrokenIn = (seed: number): Rule | undefined => {
-    try {
-      playWeek(seed, mood, fault);
-      return undefined;
-    } catch (error) {
-      if (error instanceof Violation) return error.rule;
-      throw error;
-    }
-  };
-  expect(Array.from({ length: 200 }).some((_none, seed) => ruleBrokenIn(seed) === rule)).toBe(true);
+test.each(FAULTS)('The judge reports "%s" for a stage that %s', SLOW, (rule, _, mood, fault) => {
+  const isBrokenIn = (seed: number) => violationIn(seed, mood, { fault })?.rule === rule;
+  expect(Array.from({ length: 200 }).some((_none, seed) => isBrokenIn(seed))).toBe(true);
 });
