@@ -9,6 +9,7 @@ import { createMetrics } from './base/metrics.ts';
 import { USER_AGENT } from './clusters/connection.ts';
 import { Leadership } from './leadership.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';
+import { PrometheusCheck } from './prometheus/check.ts';
 import { servePushes } from './push/server.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
@@ -63,9 +64,11 @@ async function run(options: Options, signal: AbortSignal): Promise<void> {
   const { registry } = meter;
   const apart = options.metricsListen === undefined ? [] : [await serve(options.metricsListen, { registry })];
   for (const metricsServer of apart) log.info({ url: metricsServer.url }, 'serving metrics');
+  const prometheus = new PrometheusCheck({ servers: options.prometheus, log, now: () => performance.now() });
   const served = await serve(options.listen, {
     notReady: () => leadership.notReady,
     sync: new SyncEndpoint({ client: new KubeClient(transport), log, now: () => performance.now() }),
+    ...(options.prometheus.size > 0 && { prometheus }),
     ...(apart.length === 0 ? { registry } : {}),
   });
   const outdated = await outdatedCrds(new KubeClient(transport), signal).catch((error: unknown) => {
@@ -85,7 +88,7 @@ async function run(options: Options, signal: AbortSignal): Promise<void> {
     server.closeAllConnections();
   }
   renderer.close();
-  await Promise.all([transport.close(), leaseTransport.close()]);
+  await Promise.all([transport.close(), leaseTransport.close(), prometheus.stop()]);
   log.info('stopped');
 }
 

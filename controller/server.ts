@@ -1,6 +1,8 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { type Address, listenAt } from '../runtime/web/listen.ts';
 import type { Registry } from 'prom-client';
+import { PROMETHEUS_CHECK_PATH } from '../api/prometheusCheck.ts';
+import type { PrometheusCheck } from './prometheus/check.ts';
 import type { SyncEndpoint } from './sync/endpoint.ts';
 
 /** What an address serves. A path without its entry does not exist there. */
@@ -11,6 +13,8 @@ export interface Pages {
   registry?: Registry;
   /** For `/sync`. */
   sync?: SyncEndpoint;
+  /** For `/prometheus`. */
+  prometheus?: PrometheusCheck;
 }
 
 /**
@@ -47,7 +51,7 @@ interface Page {
 }
 
 async function pageFor(path: string, pages: Pages): Promise<Page> {
-  const { notReady, registry } = pages;
+  const { notReady, registry, prometheus } = pages;
   if (path === '/healthz') return { status: 200, body: 'ok' };
   if (path === '/readyz' && notReady !== undefined) {
     const trouble = notReady();
@@ -55,14 +59,17 @@ async function pageFor(path: string, pages: Pages): Promise<Page> {
   }
   if (path === '/metrics' && registry !== undefined)
     return { status: 200, body: await registry.metrics(), type: registry.contentType };
+  if (path === PROMETHEUS_CHECK_PATH && prometheus !== undefined)
+    return { status: 200, body: JSON.stringify(await prometheus.answer()), type: 'application/json' };
   return { status: 404, body: `not found; valid paths: ${pathsOf(pages).join(', ')}` };
 }
 
-function pathsOf({ notReady, registry, sync }: Pages): string[] {
+function pathsOf({ notReady, registry, sync, prometheus }: Pages): string[] {
   return [
     '/healthz',
     ...(notReady === undefined ? [] : ['/readyz']),
     ...(registry === undefined ? [] : ['/metrics']),
     ...(sync === undefined ? [] : ['/sync/NAMESPACE/NAME']),
+    ...(prometheus === undefined ? [] : [PROMETHEUS_CHECK_PATH]),
   ];
 }

@@ -12,9 +12,19 @@ import { WEBHOOK_CHECKS } from './webhookChecks.ts';
 import { DASHBOARD_CHECKS } from './dashboardChecks.ts';
 import { storedFormatOf } from '../../engine/migrate/crds.ts';
 import { leftDataFindings } from './leftData.ts';
+import { POLICY_CHECKS } from './policyChecks.ts';
+import { PROMETHEUS_CHECKS } from './prometheusChecks.ts';
 import { changedDefaults } from '../../engine/migrate/migrate.ts';
 
-const CHECKS = { ...CONTROLLER_CHECKS, ...WEBHOOK_CHECKS, ...CONTENT_CHECKS, ...SHARING_CHECKS };
+/** These need no controller. */
+const LOCAL_CHECKS = { ...CONTENT_CHECKS, ...POLICY_CHECKS };
+const CHECKS = {
+  ...CONTROLLER_CHECKS,
+  ...WEBHOOK_CHECKS,
+  ...LOCAL_CHECKS,
+  ...PROMETHEUS_CHECKS,
+  ...SHARING_CHECKS,
+};
 
 /** The `doctor` command: says what is wrong with Convoy in a cluster, and how to fix it. The exit code is 1 if there are errors. */
 export const doctor: Command = async (call) => {
@@ -24,7 +34,7 @@ export const doctor: Command = async (call) => {
     return { facts: read, left: await leftDataFindings(session, read) };
   });
   const checks = { ...CHECKS, ...(facts.dashboards.length > 0 && DASHBOARD_CHECKS) };
-  const results = Object.entries(isOnlyLocal(facts) ? CONTENT_CHECKS : checks).map(([check, run]) => ({
+  const results = Object.entries(isOnlyLocal(facts) ? LOCAL_CHECKS : checks).map(([check, run]) => ({
     check,
     findings: run(facts),
   }));

@@ -1,9 +1,10 @@
 import { SHARED_LOGINS } from '../../api/annotations.ts';
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import { secretText } from '../../kube/secretText.ts';
 import type { Release } from '../../api/release.ts';
+import type { ReleasePolicy } from '../../api/releasePolicy.ts';
 import { installation, type Installation } from '../../engine/installation/installation.ts';
 import type { Program } from '../../engine/installation/programState.ts';
 import { valueAt } from '../../engine/objects/pointer.ts';
@@ -20,6 +21,8 @@ import { resourceOf } from '../install/objects.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import { webhookError } from '../install/webhookCheck.ts';
 import type { Session } from '../../client/session/session.ts';
+import type { UnusableSecret } from './policyChecks.ts';
+import { askAboutServers, type ServerReport } from './prometheusChecks.ts';
 import { type Rule, rulesOf } from './rights.ts';
 import { DASHBOARD_NAME } from '../../api/dashboard.ts';
 import { missingClient } from '../install/dashboard.ts';
@@ -37,6 +40,8 @@ export interface Found {
   rights: Rule[] | undefined;
   /** What it lacks to receive the pushes that its flags ask for. */
   lacksForPushes?: string[];
+  /** Whether its Prometheus servers answer it; undefined if it was not asked. */
+  servers?: ServerReport | undefined;
 }
 
 /** What `doctor` knows about a cluster. A list is empty, and a value undefined, if you may not read it: see `unread`. */
@@ -68,6 +73,8 @@ export interface Facts {
   fleets: KubeObject[];
   sets: KubeObject[];
   ruleSets: KubeObject[];
+  policies: ReleasePolicy[];
+  unusableSecrets: UnusableSecret[];
   /** What you may not read. */
   unread: string[];
 }
@@ -88,16 +95,19 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
 
   const { headers, body } = await transport.request({ method: 'GET', path: '/version' });
   const serverTime = Date.parse([headers['date']].flat()[0] ?? '');
-  const [deployments, pods, leases, releases, clusters, fleets, sets, ruleSets] = await Promise.all([
-    listed<Program>('Deployments', DEPLOYMENTS, { labelSelector: PART }),
-    listed<Pod>('pods', PODS, { labelSelector: PART }),
-    listed<Lease>('Leases', LEASES),
-    listed<Release>('Releases', RESOURCES.Release),
-    listed<Cluster>('Clusters', RESOURCES.Cluster),
-    listed('Fleets', RESOURCES.Fleet),
-    listed('ReleaseSets', RESOURCES.ReleaseSet),
-    listed('health rules', RESOURCES.GlobalHealthRuleSet),
-  ]);
+  const [deployments, pods, leases, releases, clusters, fleets, sets, ruleSets, policies] = await Promise.all(
+    [
+      listed<Program>('Deployments', DEPLOYMENTS, { labelSelector: PART }),
+      listed<Pod>('pods', PODS, { labelSelector: PART }),
+      listed<Lease>('Leases', LEASES),
+      listed<Release>('Releases', RESOURCES.Release),
+      listed<Cluster>('Clusters', RESOURCES.Cluster),
+      listed('Fleets', RESOURCES.Fleet),
+      listed('ReleaseSets', RESOURCES.ReleaseSet),
+      listed('health rules', RESOURCES.GlobalHealthRuleSet),
+      listed<ReleasePolicy>('ReleasePolicies', RESOURCES.ReleasePolicy),
+    ],
+  );
   const foundOf = async (name: string): Promise<Found[]> =>
     Promise.all(
       deployments
@@ -106,6 +116,10 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
           const { namespace = '' } = deployment.metadata;
           const args = deployment.spec.template.spec.containers[0]?.args ?? [];
           const login = args.findLast((arg) => arg.startsWith('--oidc-secret='))?.split('=')[1];
+          const own = pods.filter(
+            ({ metadata }) =>
+              metadata.namespace === namespace && metadata.labels?.['app.kubernetes.io/name'] === name,
+          );
           return {
             createsClient:
               login &&
@@ -119,9 +133,10 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
             lacksForPushes: args.some((arg) => arg.startsWith('--push-listen'))
               ? ((await tolerant('the secret for pushes', lacksForPushes(client, namespace))) ?? [])
               : [],
-            pods: pods.filter(
-              ({ metadata }) =>
-                metadata.namespace === namespace && metadata.labels?.['app.kubernetes.io/name'] === name,
+            pods: own,
+            servers: await tolerant(
+              'the Prometheus check of the controller (pods/proxy)',
+              askAboutServers(client, { args, pods: own, namespace }),
             ),
             rights: await tolerant(`the rights of ${name}`, rulesOf(client, namespace, name)),
           };
@@ -139,11 +154,12 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     const found = (await Promise.all(objects.map(find))).filter((object) => object !== undefined);
     return new Map(found.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
   };
-  const [records = [], crds, configurations, certificate] = await Promise.all([
+  const [records = [], crds, configurations, certificate, unusableSecrets] = await Promise.all([
     findRecords(client).catch(unless(isForbidden)),
     live(wanted.crds),
     live(wanted.webhooks),
     certificateOf(webhooks[0], tolerant, client),
+    Promise.all(policies.map((one) => tolerant('the Secrets of policies', unusableSecretsOf(client, one)))),
   ]);
   const namespace = controllers[0]?.namespace;
   const logins = await Promise.all(
@@ -175,6 +191,8 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     fleets,
     sets,
     ruleSets,
+    policies,
+    unusableSecrets: unusableSecrets.flatMap((found) => found ?? []),
     unread: [...new Set(unread)],
   };
 }
@@ -201,6 +219,17 @@ async function lacksForPushes(client: KubeClient, namespace: string): Promise<st
       : []),
     ...(service === undefined ? [`Service ${PUSH_NAME}`] : []),
   ];
+}
+
+async function unusableSecretsOf(client: KubeClient, policy: ReleasePolicy): Promise<UnusableSecret[]> {
+  const { namespace = '' } = policy.metadata;
+  const found: UnusableSecret[] = [];
+  for (const name of new Set(policy.spec.notifications?.map(({ secretRef }) => secretRef.name))) {
+    const secret = await findLive(client, SECRETS, { namespace, name });
+    if (secretText(secret, 'url').trim() === '')
+      found.push({ policy: storeKey(policy), name, lacks: secret === undefined ? 'Secret' : 'Url' });
+  }
+  return found;
 }
 
 /** Notes what you may not read. */

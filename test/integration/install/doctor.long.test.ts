@@ -1,5 +1,6 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import type { ApiObject } from '../../controlplane/apiAccess.ts';
+import { createPolicy, policiesPath } from '../../support/policies.ts';
 import { useEmptyCluster } from './installed.ts';
 
 const INSTALL_MS = 120_000;
@@ -227,6 +228,36 @@ const FAULTS: Fault[] = [
     fix: 'remove --act-as-controller',
   },
   {
+    name: 'a controller that may not watch policies',
+    plant: async () => {
+      const role = `${RBAC}/clusterroles/convoy-controller`;
+      const text = JSON.stringify((await api().must('GET', role))['rules']);
+      await api().must('PATCH', role, {
+        rules: JSON.parse(text.replace(',"releasepolicies"', '')) as object,
+      });
+    },
+    says: 'watch releasepolicies',
+    fix: 'kubectl convoy upgrade',
+  },
+  {
+    name: 'a missing definition of policies',
+    plant: async () => {
+      const crd = 'crd/releasepolicies.core.convoy.kumodo.io';
+      await cluster.plane.kubectl('delete', crd);
+    },
+    says: 'the cluster does not know releasepolicies',
+    fix: 'kubectl convoy upgrade',
+  },
+  {
+    name: 'a policy whose receiver has no Secret',
+    plant: () =>
+      createPolicy(api(), 'default', 'loud', {
+        notifications: [{ format: 'Slack', secretRef: { name: 'hook' } }],
+      }),
+    says: /ReleasePolicy loud in default cannot notify a receiver\n.*Secret hook in default does not exist/,
+    fix: 'create secret generic hook',
+  },
+  {
     name: 'a Release without a ServiceAccount',
     plant: async () => {
       await api().request('POST', '/api/v1/namespaces', { metadata: { name: 'team' } });
@@ -293,8 +324,22 @@ test(
   INSTALL_MS,
 );
 
+test(
+  'Doctor asks the controller whether its Prometheus servers answer',
+  async () => {
+    // A pod reaches no server of this machine, so the port of the controller itself stands for a wrong URL.
+    const flag = '--controller-arg=--prometheus=main=http://user:hunter2@127.0.0.1:8080';
+    expect(await cluster.convoy(['upgrade', flag])).toMatchObject({ code: 0 });
+    const { code, stdout } = await cluster.convoy(['doctor']);
+    expect(stdout).toMatch(/Prometheus server main does not answer.*\n.*its answer is an error/);
+    expect(stdout).not.toContain('hunter2');
+    expect(code).toBe(1);
+  },
+  INSTALL_MS,
+);
+
 /** An installation keeps the flags of its users, unless they are removed. */
-const WITHOUT_FLAGS = ['no-such-flag', 'shard-count', 'shard-index', 'act-as-controller'].map(
+const WITHOUT_FLAGS = ['no-such-flag', 'shard-count', 'shard-index', 'act-as-controller', 'prometheus'].map(
   (name) => `--controller-arg=--${name}-`,
 );
 
@@ -302,6 +347,7 @@ const WITHOUT_FLAGS = ['no-such-flag', 'shard-count', 'shard-index', 'act-as-con
 afterEach(async () => {
   for (const namespace of ['another', 'ahead'])
     await api().request('DELETE', `${LEASES}/${namespace}/leases/convoy-controller`);
+  await api().request('DELETE', `${policiesPath('default')}/loud`);
   await api().request('DELETE', `${BESIDE}/convoy-controller`);
   await api().request('DELETE', `${SYSTEM}/secrets/convoy-webhook-tls`);
   const { code, stderr } = await cluster.convoy(['install', '--force', ...WITHOUT_FLAGS]);
