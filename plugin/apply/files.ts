@@ -10,7 +10,7 @@ import { filesOfFlag, type Literal, literalOf, readLiterals } from './literals.t
 import { isA } from '../offline/diskTree.ts';
 import { readFiles } from '../offline/readFiles.ts';
 import { refuseEmptyPipe } from './pipes.ts';
-import { checkRelease, releasesIn } from '../offline/input.ts';
+import { checkRelease, releasesAndPoliciesIn, releasesIn } from '../offline/input.ts';
 
 /** What `-f` and `--values` name. Folders are read later, since the Release can say which of their files count. */
 export interface Named {
@@ -75,6 +75,7 @@ async function separateReleases(
   files: readonly TextFile[],
   name: string | undefined,
 ): Promise<{ releases: Release[]; others: TextFile[] }> {
+  for (const file of files) refusePolicy(file, name);
   const byFile = files.map((file) => ({
     file,
     releases: releasesIn(file).filter(({ metadata }) => name === undefined || metadata.name === name),
@@ -82,6 +83,18 @@ async function separateReleases(
   const releases = byFile.flatMap((one) => one.releases);
   for (const release of releases) await checkRelease(release);
   return { releases, others: byFile.filter((one) => one.releases.length === 0).map(({ file }) => file) };
+}
+
+/** With a NAME, a policy is a manifest of that Release, unless the Release itself is in the same file. */
+function refusePolicy(file: TextFile, name: string | undefined): void {
+  const { releases, policies } = releasesAndPoliciesIn(file);
+  const [policy] = policies;
+  const isManifest = name !== undefined && releases.every(({ metadata }) => metadata.name !== name);
+  if (policy === undefined || isManifest) return;
+  throw usageProblem(
+    `${file.path} has the ReleasePolicy ${policy.metadata.name}, but this command writes only Releases`,
+    'put the policy into a file of its own, and create it with kubectl apply -f',
+  );
 }
 
 function needsName(): CliProblem {

@@ -1,5 +1,5 @@
 import { API_VERSION } from '../../api/group.ts';
-import { describe, keyOf } from '../../api/object.ts';
+import { describe, keyOf, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { FieldError } from '../../api/validation/problem.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
@@ -70,7 +70,7 @@ function isOfShape({ message }: FieldError): boolean {
 }
 
 /**
- * Reads a Release from a file that contains nothing else, or the wanted one from a file that contains only Releases.
+ * Reads a Release from a file that contains nothing else, or the wanted one from a file that contains only Releases and their policies.
  * @returns undefined if there are other objects or files
  * @throws CliProblem if the Release is invalid; RenderError if the file is invalid
  */
@@ -79,22 +79,31 @@ export async function releaseIn(
   { name, namespace }: { name: string; namespace: string },
 ): Promise<Release | undefined> {
   const [only] = texts;
-  const all = only === undefined || texts.length > 1 ? [] : releasesIn(only);
+  if (only === undefined || texts.length > 1) return undefined;
+  const { releases, policies } = releasesAndPoliciesIn(only);
   const release =
-    all.length === 1
-      ? all[0]
-      : all.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
+    releases.length === 1 && policies.length === 0
+      ? releases[0]
+      : releases.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
   if (release !== undefined) await checkRelease(release);
   return release;
 }
 
 /** Empty if the file has other objects. */
 export function releasesIn(file: TextFile): Release[] {
-  if (!MAY_BE_RELEASE.test(file.text)) return [];
-  const objects = objectsOfFile(file).map(({ object }) => object);
-  return objects.every(({ apiVersion, kind }) => apiVersion === API_VERSION && kind === 'Release')
-    ? (objects as Release[])
-    : [];
+  const { releases, policies } = releasesAndPoliciesIn(file);
+  return policies.length === 0 ? releases : [];
+}
+
+/** `import` prints both kinds together. Both lists are empty if the file has other objects. */
+export function releasesAndPoliciesIn(file: TextFile): { releases: Release[]; policies: KubeObject[] } {
+  const objects = MAY_BE_RELEASE.test(file.text) ? objectsOfFile(file).map(({ object }) => object) : [];
+  const ofKind = (wanted: string): KubeObject[] =>
+    objects.filter(({ apiVersion, kind }) => apiVersion === API_VERSION && kind === wanted);
+  const [releases, policies] = [ofKind('Release') as Release[], ofKind('ReleasePolicy')];
+  return releases.length + policies.length === objects.length
+    ? { releases, policies }
+    : { releases: [], policies: [] };
 }
 
 export async function checkRelease(

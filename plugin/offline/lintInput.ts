@@ -8,7 +8,7 @@ import { RenderError, unlessInvalid } from '../../engine/objects/errors.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { isArchive, safePath, type TextFile } from '../../engine/source/files.ts';
-import { releasesIn } from './input.ts';
+import { releasesAndPoliciesIn } from './input.ts';
 import { manifestsAt, placeOf, readLocal, readSingleFiles } from './manifests.ts';
 
 /** A folder or archive that is read as by `render -f RELEASE -f FOLDER`. */
@@ -126,7 +126,7 @@ const NO_INPUT: AsyncIterable<Uint8Array> = ReadableStream.from([]);
 
 /** They are not validated yet. */
 function releasesOf(file: TextFile): Release[] {
-  const releases = unlessInvalid(() => releasesIn(file)) ?? [];
+  const releases = unlessInvalid(() => releasesAndPoliciesIn(file).releases) ?? [];
   return releases.filter((release) => textAt(release, '/spec/source/inline') === undefined);
 }
 

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { releaseIn } from '../../../plugin/offline/input.ts';
 import { app, convoy, imported, map } from './importedCheckout.ts';
 
 const project = (duration: string) => ({
@@ -45,4 +46,10 @@ test('A policy is not pruned while the file of an edited Release needs it', asyn
   await put(project('9h'));
   await again('--prune');
   expect(policies()).toContain(first);
+});
+
+test('The diff of the handover finds its Release beside the policy', async () => {
+  const texts = [{ path: 'releases.yaml', text: (await imported(FILES)).stdout }];
+  expect((await releaseIn(texts, { name: 'web', namespace: 'argocd' }))?.kind).toBe('Release');
+  expect(await releaseIn(texts, { name: 'parent', namespace: 'argocd' })).toBeUndefined();
 });

@@ -93,3 +93,30 @@ it.each([
   const metadata = { name: 'a', annotations: { 'convoy.kumodo.io/hook': 'preSync' } };
   expect(await messages(JSON.stringify({ apiVersion, kind, metadata }))).toEqual(expected);
 });
+
+const POLICY = RELEASE.replace('kind: Release', 'kind: ReleasePolicy');
+
+it.each([
+  ['windows: [{kind: Allow, schedule: "0 9 * * 1-4", duration: 7h, timeZone: Europe/Berlin}]', undefined],
+  ['windows: [{kind: Allow, schedule: "0 25 * * *", duration: 7h}]', 'spec.windows[0].schedule'],
+  ['windows: [{kind: Deny, schedule: "0 9 * * *", duration: 7h, timeZone: Berlin}]', 'is not a time zone'],
+  ['windows: [{kind: Deny, schedule: "0 9 * * *"}]', 'either schedule and duration'],
+  ['selector: {matchExpressions: [{key: a, operator: In}]}', 'spec.selector'],
+  ['namespaces: ["*-prod"]', 'spec.namespaces[0]'],
+  ['window: []', 'spec.window'],
+])('lint checks a policy with %s', async (spec, expected) => {
+  const found = await messages(`${POLICY}spec: {${spec}}`);
+  expect(found).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)]);
+});
+
+it.each([
+  ['sum(rate(errors_total[1m]))', undefined],
+  ['sum(rate(errors_total[1m])', 'a ) is missing'],
+  ['rate(errors_total[$__rate_interval])', 'it has a variable'],
+  ['rate(errors_total[2h])', 'use at most [1h]'],
+])('lint checks the query %s of a signal', async (query, expected) => {
+  const signal = `{name: errors, max: 1, prometheus: {server: main, query: "${query}"}}`;
+  const source = 'source: {git: {url: "https://git.example/shop.git"}}';
+  const found = await messages(`${RELEASE}spec: {${source}, healthAssessment: {signals: [${signal}]}}`);
+  expect(found).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)]);
+});
