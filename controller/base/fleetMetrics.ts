@@ -68,6 +68,17 @@ const GAUGES: readonly GaugeDefinition[] = [
       return [[{ version: rollout.spec.version, wave: String(wave) }, Number(state === 'Paused')]];
     },
   },
+  {
+    name: 'rollout_held',
+    help: '1 while the rollout waits for a window that is going to open, or for the policy of a member',
+    rows: ({ rollout, members }) => {
+      const { state, waiting } = rollout?.status ?? {};
+      // A member whose policy never opens has an alert of its own.
+      const willOpen =
+        waiting?.until !== undefined || members.some(({ awaitsWindow }) => awaitsWindow === true);
+      return [[{}, Number(state === 'Running' && waiting?.for === 'Window' && willOpen)]];
+    },
+  },
   single('rollout_started_timestamp_seconds', 'When the active rollout started', ({ startedAt }) =>
     secondsOf(startedAt),
   ),

@@ -4,6 +4,7 @@ import { conditionOf } from '../../engine/status/conditions.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
 import { listedStateOf } from '../../engine/summary/listedState.ts';
 import type { Instruments, Row } from '../../runtime/program/instruments.ts';
+import { heldRows, windowRows } from './heldMetrics.ts';
 
 const HEALTH = {
   healthy: 'Healthy',
@@ -40,6 +41,18 @@ export class ReleaseMetrics {
       '1 for each Release that is not ready, with its state and reason',
       ['namespace', 'release', 'state', 'reason'],
       () => this.#releases().flatMap(notReadyRows),
+    );
+    meter.computed(
+      'convoy_release_held',
+      '1 for each Release that waits for a window or for signals, also those of another Release',
+      ['namespace', 'release', 'by'],
+      () => heldRows(this.#releases()),
+    );
+    meter.computed(
+      'convoy_release_window_opens_timestamp_seconds',
+      'When the version that waits for a window starts; 0 if no opening is in sight',
+      ['namespace', 'release', 'policy'],
+      () => this.#releases().flatMap(windowRows),
     );
     meter.computed(
       'convoy_prune_waiting',

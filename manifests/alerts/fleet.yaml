@@ -19,9 +19,11 @@ groups:
             kubectl convoy fleet why {{ $labels.fleet }} -n {{ $labels.namespace }}
           dashboard: /d/convoy-fleet?var-namespace={{ $labels.namespace }}&var-fleet={{ $labels.fleet }}
 
+      # After a closed window, the three hours begin again.
       - alert: ConvoyFleetLong
         expr: >-
           time() - (max by (cluster, namespace, fleet) (convoy_fleet_rollout_started_timestamp_seconds) > 0) > 3 * 3600
+          unless on (cluster, namespace, fleet) max_over_time(convoy_fleet_rollout_held[3h]) == 1
         labels:
           severity: warning
         annotations:

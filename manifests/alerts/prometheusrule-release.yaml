@@ -31,7 +31,7 @@ spec:
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
         - record: convoy_release:waiting:max
-          expr: max by (cluster, namespace, release, reason) (convoy_release_not_ready{state=~"Updating|Unknown"} or convoy_release_not_ready{state="Waiting", reason!="WaitingForSync"})
+          expr: max by (cluster, namespace, release, reason) ( convoy_release_not_ready{state=~"Updating|Unknown", reason!="WaitingForSignals"} or convoy_release_not_ready{state="Waiting", reason!~"WaitingForSync|WaitingForWindow|WaitingForVerdict"}) unless on (cluster, namespace, release) convoy_release_held
         - record: convoy_release:waiting:since
           expr: (convoy_release:waiting:since and ignoring (reason) convoy_release:waiting:max) or time() * group without (reason) (convoy_release:waiting:max)
         - alert: ConvoyReleaseStuck
@@ -43,8 +43,18 @@ spec:
             description: "To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}"
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
+        - alert: ConvoyWindowStaysClosed
+          expr: max by (cluster, namespace, release, policy) (convoy_release_window_opens_timestamp_seconds) == 0
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: A version of Release {{ $labels.release }} in {{ $labels.namespace }} waits for a window, and no opening is in sight
+            description: "To see which policy holds it and why: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}"
+            runbook: docs/on-call/WaitingForWindow.md
+            dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
         - alert: ConvoyPromotionStuck
-          expr: max by (cluster, namespace, release) (convoy_revision_wait_seconds) >= 86400
+          expr: max by (cluster, namespace, release) (convoy_revision_wait_seconds) >= 86400 unless on (cluster, namespace, release) last_over_time(convoy_release_held{by="Window"}[1d]) unless on (cluster, namespace, release) (convoy_release_held{by="Signals"} and convoy_release_held offset 1h)
           labels:
             severity: warning
           annotations:

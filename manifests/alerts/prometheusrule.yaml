@@ -22,7 +22,7 @@ spec:
             description: "The rollout continues only when somebody decides. To see why it is paused and what to do: kubectl convoy fleet why {{ $labels.fleet }} -n {{ $labels.namespace }}"
             dashboard: /d/convoy-fleet?var-namespace={{ $labels.namespace }}&var-fleet={{ $labels.fleet }}
         - alert: ConvoyFleetLong
-          expr: time() - (max by (cluster, namespace, fleet) (convoy_fleet_rollout_started_timestamp_seconds) > 0) > 3 * 3600
+          expr: time() - (max by (cluster, namespace, fleet) (convoy_fleet_rollout_started_timestamp_seconds) > 0) > 3 * 3600 unless on (cluster, namespace, fleet) max_over_time(convoy_fleet_rollout_held[3h]) == 1
           labels:
             severity: warning
           annotations:

@@ -27,11 +27,13 @@ groups:
           severity: warning
         annotations: *release
 
-      # `for` would begin again with each other reason.
+      # `for` would begin again with each other reason. A window may be closed for days, and signals have a time limit of their own.
       - record: convoy_release:waiting:max
         expr: >-
-          max by (cluster, namespace, release, reason)
-          (convoy_release_not_ready{state=~"Updating|Unknown"} or convoy_release_not_ready{state="Waiting", reason!="WaitingForSync"})
+          max by (cluster, namespace, release, reason) (
+          convoy_release_not_ready{state=~"Updating|Unknown", reason!="WaitingForSignals"}
+          or convoy_release_not_ready{state="Waiting", reason!~"WaitingForSync|WaitingForWindow|WaitingForVerdict"})
+          unless on (cluster, namespace, release) convoy_release_held
       - record: convoy_release:waiting:since
         expr: >-
           (convoy_release:waiting:since and ignoring (reason) convoy_release:waiting:max)
@@ -43,9 +45,25 @@ groups:
           severity: warning
         annotations: *release
 
-      # A stage stays ready while a revision waits, so no other alert sees that nothing reaches it.
+      - alert: ConvoyWindowStaysClosed
+        expr: max by (cluster, namespace, release, policy) (convoy_release_window_opens_timestamp_seconds) == 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: A version of Release {{ $labels.release }} in {{ $labels.namespace }} waits for a window, and no opening is in sight
+          description: >-
+            To see which policy holds it and why: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}
+          runbook: docs/on-call/WaitingForWindow.md
+          dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
+
+      # A stage stays ready while a revision waits, so no other alert sees that nothing reaches it. After a closed window, the revision
+      # gets another day for the later stages. The short checks of other commits must not interrupt the alert, so only long signals count.
       - alert: ConvoyPromotionStuck
-        expr: max by (cluster, namespace, release) (convoy_revision_wait_seconds) >= 86400
+        expr: >-
+          max by (cluster, namespace, release) (convoy_revision_wait_seconds) >= 86400
+          unless on (cluster, namespace, release) last_over_time(convoy_release_held{by="Window"}[1d])
+          unless on (cluster, namespace, release) (convoy_release_held{by="Signals"} and convoy_release_held offset 1h)
         labels:
           severity: warning
         annotations:

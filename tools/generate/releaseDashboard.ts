@@ -34,7 +34,9 @@ function rate(title: string, metric: string, label: string): Builder<Panel> {
 export function releaseDashboard(): Dashboard {
   const namespace = new QueryVariableBuilder('namespace')
     .datasource(SOURCE)
-    .query('label_values({__name__=~"convoy_release_not_ready|convoy_set_ready"}, namespace)')
+    .query(
+      'label_values({__name__=~"convoy_release_not_ready|convoy_release_held|convoy_set_ready"}, namespace)',
+    )
     .includeAll(true)
     .allValue('.*')
     .refresh(VariableRefresh.OnTimeRangeChanged);
@@ -54,6 +56,11 @@ export function releaseDashboard(): Dashboard {
           inState('Rolled back', 'RolledBack'),
           inState('Waiting or updating', 'Waiting|Updating'),
           list('Releases that are not ready', notReady(), 'All are ready'),
+          list(
+            'Releases that wait for a window or for signals',
+            `max by (namespace, release, by) (convoy_release_held{${CHOSEN}})`,
+            'None waits',
+          ),
           list(
             'Sets that are not ready',
             `max by (namespace, set, reason) (convoy_set_ready{${CHOSEN}}) == 0`,

@@ -46,6 +46,11 @@ async function promtool(series: Record<string, string>, expectations: object): P
 const notReady = (state: string, reason: string): string =>
   `convoy_release_not_ready{namespace="shop", release="web", state="${state}", reason="${reason}", pod="a"}`;
 
+const WEB = 'namespace="shop", release="web", pod="a"';
+const held = (by: string): string => `convoy_release_held{${WEB}, by="${by}"}`;
+const BEHIND = `convoy_revision_wait_seconds{${WEB}}`;
+const OPENS = `convoy_release_window_opens_timestamp_seconds{${WEB}, policy="shop/freeze"}`;
+
 const CASES: readonly [string, string, Record<string, string>, Record<string, 0 | 1>][] = [
   [
     'pages when a Release fails for 5 minutes, also with changing reasons',
@@ -67,6 +72,67 @@ const CASES: readonly [string, string, Record<string, string>, Record<string, 0 
     'ConvoyPromotionStuck',
     { 'convoy_revision_wait_seconds{namespace="shop", release="web", pod="a"}': '86100+60x10 stale' },
     { '2m': 0, '8m': 1, '14m': 0 },
+  ],
+  [
+    'pages for a signal that has failed',
+    'ConvoyReleaseFailed',
+    { [notReady('Failed', 'SignalFailed')]: '1x10' },
+    { '2m': 0, '6m': 1 },
+  ],
+  [
+    'pages for signals without a verdict',
+    'ConvoyReleaseFailed',
+    { [notReady('Failed', 'SignalsUndecided')]: '1x10' },
+    { '2m': 0, '6m': 1 },
+  ],
+  [
+    'is silent about waiting for a window, for a verdict and for signals',
+    'ConvoyReleaseStuck',
+    {
+      [notReady('Waiting', 'WaitingForWindow')]: '1x69 stale',
+      [notReady('Waiting', 'WaitingForVerdict')]: '_x70 1x69 stale',
+      [notReady('Updating', 'WaitingForSignals')]: '_x140 1x70',
+    },
+    { '65m': 0, '135m': 0, '205m': 0 },
+  ],
+  [
+    'gives a parent a whole hour after the window of its child has opened',
+    'ConvoyReleaseStuck',
+    { [notReady('Updating', 'Progressing')]: '1x140', [held('Window')]: '1x70 stale' },
+    { '65m': 0, '125m': 0, '135m': 1 },
+  ],
+  [
+    'gives a stage a whole day after a closed window',
+    'ConvoyPromotionStuck',
+    { [BEHIND]: '200000+60x1500', [held('Window')]: '1x10 stale' },
+    { '5m': 0, '24h': 0, '24h20m': 1 },
+  ],
+  [
+    'about a stage is ended by long signals, but not by short ones',
+    'ConvoyPromotionStuck',
+    { [BEHIND]: '200000+60x200', [held('Signals')]: '1x5 stale _x80 1x100' },
+    { '3m': 1, '180m': 0 },
+  ],
+  [
+    'warns of a window with no opening in sight',
+    'ConvoyWindowStaysClosed',
+    { [OPENS]: '0x20 stale' },
+    { '10m': 0, '18m': 1, '23m': 0 },
+  ],
+  [
+    'is silent about a window that is going to open',
+    'ConvoyWindowStaysClosed',
+    { [OPENS]: '250000x30' },
+    { '25m': 0 },
+  ],
+  [
+    'gives a rollout 3 hours after a closed window',
+    'ConvoyFleetLong',
+    {
+      [`convoy_fleet_rollout_started_timestamp_seconds{${FLEET}}`]: '1x400',
+      [`convoy_fleet_rollout_held{${FLEET}}`]: '1x200 0x200',
+    },
+    { '3h10m': 0, '6h10m': 0, '6h30m': 1 },
   ],
   [
     'warns of a rollback',
