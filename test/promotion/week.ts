@@ -44,6 +44,8 @@ class Week {
   readonly #lines: { at: number; text: string }[] = [];
   readonly #dice: Dice;
   readonly #mood: Mood;
+  /** Its checks are short, so that many versions get as far as the windows of production. */
+  readonly #isBrisk: boolean;
   readonly #reached: Reached;
   readonly #judge = new Judge();
   readonly #calendar: Calendar;
@@ -61,6 +63,7 @@ class Week {
   constructor(seed: number, mood: Mood, { fault = {}, reached = () => undefined }: Options) {
     this.#dice = new Dice(seed);
     this.#mood = mood;
+    this.#isBrisk = this.#dice.chance(0.5);
     this.#reached = reached;
     this.#calendar = new Calendar(this.#dice, TICKS);
     const dev = this.#drawStage('dev', [], fault);
@@ -87,10 +90,12 @@ class Week {
   #drawStage(name: string, earlier: SimulatedStage[], fault: Fault): SimulatedStage {
     const [dice, { schedules, freeze }] = [this.#dice, this.#calendar];
     const [isRough, isProduction] = [this.#mood === 'rough', name === 'east' || name === 'west'];
-    const signal = { range: dice.oneOf([0, 20, 60]), hold: dice.oneOf([30, 30, 60, 120]) };
+    const signal = this.#isBrisk
+      ? { range: dice.oneOf([0, 20]), hold: 30 }
+      : { range: dice.oneOf([0, 20, 60]), hold: dice.oneOf([30, 30, 60, 120]) };
     return new SimulatedStage(name, this.#commits, {
       earlier,
-      soak: dice.oneOf([0, 10, 30, 60, 150]),
+      soak: dice.oneOf(this.#isBrisk ? [0, 10] : [0, 10, 30, 60, 150]),
       isManual: isRough && earlier.length > 0 && dice.chance(0.35),
       signal: dice.chance(0.4) ? signal : undefined,
       hook: isRough ? dice.oneOf([0, 0, 20, 50]) : 0,
