@@ -49,7 +49,8 @@ export function windowsOf(
         fields.report('edit', '', `${match.why}: if the window applies, ${BY_HAND}`);
       if (match.is !== 'Yes') continue;
       const window = translated(fields, `${project.metadata.name.slice(0, 50)}-${index}`);
-      if (window !== undefined) applying.push({ project, window });
+      if (typeof window === 'string') fields.report('edit', '', `its ${window}, and then ${BY_HAND}`);
+      else applying.push({ project, window });
     }
   }
   const from = all.find(({ object }) => object === applying[0]?.project);
@@ -100,7 +101,7 @@ function projectMatches(application: KubeObject, input: readonly KubeObject[]): 
     own.length === 1 && only?.metadata.name === (textAt(application, '/spec/project') ?? 'default');
   const isOwn: Match = isKnown ? YES : { is: 'Unknown', why: 'the project of the Application is ambiguous' };
   const inherited = global.filter(
-    (one) => !own.includes(one) && (!isKnown || one.metadata.namespace === only?.metadata.namespace),
+    (one) => !own.includes(one) && (!isKnown || one.metadata.namespace === only.metadata.namespace),
   );
   return [
     ...own.map((one): [KubeObject, Match] => [one, isOwn]),
@@ -134,8 +135,8 @@ function heirMatch(global: KubeObject, heir: KubeObject | undefined, input: read
   );
 }
 
-/** @returns undefined after it has reported why the window needs an edit */
-function translated(fields: Fields, name: string): FleetWindow | undefined {
+/** @returns the window, or what is wrong with it */
+function translated(fields: Fields, name: string): FleetWindow | string {
   const [kind, timeZone] = [KINDS.get(fields.text('kind')), fields.text('timeZone')];
   const [schedule, duration = ''] = [scheduleOf(fields.text('schedule') ?? ''), fields.text('duration')];
   if (fields.flag('manualSync') === true)
@@ -146,15 +147,12 @@ function translated(fields: Fields, name: string): FleetWindow | undefined {
     );
   fields.note('same', ['description', 'syncOverrun'], 'a version that has begun always finishes');
   fields.reportRest();
-  const reject = (problem: string): undefined => {
-    fields.report('edit', '', `its ${problem}, and then ${BY_HAND}`);
-  };
-  if (kind === undefined) return reject('kind is invalid: choose allow or deny');
-  if (schedule === undefined) return reject('schedule is invalid: use five fields of cron');
-  if ((parseDuration(duration) ?? 0) < 1000) return reject('duration is invalid: use one such as 1h30m');
+  if (kind === undefined) return 'kind is invalid: choose allow or deny';
+  if (schedule === undefined) return 'schedule is invalid: use five fields of cron';
+  if ((parseDuration(duration) ?? 0) < 1000) return 'duration is invalid: use one such as 1h30m';
   const window = { name, kind, schedule, duration, ...(timeZone !== undefined && { timeZone }) };
   const problem = windowProblem(window);
-  return problem === undefined ? window : reject(problem.replace(':', ' is invalid:'));
+  return problem === undefined ? window : problem.replace(':', ' is invalid:');
 }
 
 /** Argo CD reads `?`, and a star with the step 1, as a star. That matters, since a day counts if either of two limited day fields has it. */

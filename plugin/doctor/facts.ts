@@ -21,8 +21,7 @@ import { resourceOf } from '../install/objects.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import { webhookError } from '../install/webhookCheck.ts';
 import type { Session } from '../../client/session/session.ts';
-import type { UnusableSecret } from './policyChecks.ts';
-import { askAboutServers, type ServerReport } from './prometheusChecks.ts';
+import { askAboutServers, type ServerReport } from './askAboutServers.ts';
 import { type Rule, rulesOf } from './rights.ts';
 import { DASHBOARD_NAME } from '../../api/dashboard.ts';
 import { missingClient } from '../install/dashboard.ts';
@@ -42,6 +41,14 @@ export interface Found {
   lacksForPushes?: string[];
   /** Whether its Prometheus servers answer it; undefined if it was not asked. */
   servers?: ServerReport | undefined;
+}
+
+/** A receiver of a policy whose Secret cannot be used. */
+interface UnusableSecret {
+  /** `namespace/name` */
+  policy: string;
+  name: string;
+  lacks: 'Secret' | 'Url';
 }
 
 /** What `doctor` knows about a cluster. A list is empty, and a value undefined, if you may not read it: see `unread`. */

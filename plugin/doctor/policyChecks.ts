@@ -11,14 +11,6 @@ import { closureAt } from '../../engine/time/windows.ts';
 import type { Facts } from './facts.ts';
 import { type Check, error, type Finding, warning } from './finding.ts';
 
-/** The receivers of a policy whose Secret cannot be used. */
-export interface UnusableSecret {
-  /** `namespace/name` */
-  policy: string;
-  name: string;
-  lacks: 'Secret' | 'Url';
-}
-
 export const POLICY_CHECKS: Readonly<Record<string, Check>> = {
   'policies can open': (facts) => facts.policies.flatMap((policy) => neverOpen(policy, facts)),
 

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Facts, Found } from '../../../plugin/doctor/facts.ts';
 import { POLICY_CHECKS } from '../../../plugin/doctor/policyChecks.ts';
-import { askAboutServers, PROMETHEUS_CHECKS } from '../../../plugin/doctor/prometheusChecks.ts';
+import { askAboutServers } from '../../../plugin/doctor/askAboutServers.ts';
+import { PROMETHEUS_CHECKS } from '../../../plugin/doctor/prometheusChecks.ts';
 
 const object = (kind: string, namespace: string, spec: string): unknown =>
   parse(
