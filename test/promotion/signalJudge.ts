@@ -34,6 +34,7 @@ export class SignalJudge {
   #check: Check | undefined;
   /** A forced sync waits to begin its version. */
   #isForced = false;
+  #hookEnd = -Infinity;
 
   constructor(stage: SimulatedStage, reached: Reached) {
     this.#stage = stage;
@@ -104,7 +105,13 @@ export class SignalJudge {
     check.isOver = true;
   }
 
+  /** A sync request runs the hook of the running version again. A check that has not started waits for that sync. */
+  repeatsHook(now: number): void {
+    this.#hookEnd = now + this.#stage.hook;
+  }
+
   started(version: Version): void {
+    this.#hookEnd = -Infinity;
     this.#isForced = false;
     this.#check = {
       version,
@@ -119,7 +126,7 @@ export class SignalJudge {
   reconciled(now: number): void {
     const [stage, check] = [this.#stage, this.#check];
     if (check === undefined || stage.isSuspended) return;
-    if (stage.phaseAt(now) === 'Healthy') check.since ??= now;
+    if (stage.phaseAt(now) === 'Healthy' && now >= this.#hookEnd) check.since ??= now;
     const isLast = !stage.hasLaterStage && !stage.isManual;
     if (
       isLast &&

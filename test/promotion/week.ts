@@ -127,7 +127,10 @@ class Week {
       },
       startedHook: (version) => {
         this.#tell(`${stage.name} starts the hook of ${version.name}`);
-        if (version === stage.runs?.version) return;
+        if (version === stage.runs?.version) {
+          signals.repeatsHook(this.#now);
+          return;
+        }
         signals.begins(version, this.#now);
         windows.startedHook(version, this.#now);
       },
