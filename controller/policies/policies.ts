@@ -9,6 +9,7 @@ import { selectsRelease } from '../../engine/policies/select.ts';
 import { isForbidden, isNotFound, KubeError } from '../../kube/transport/errors.ts';
 import { type Reflector, type ReflectorFault, reflectorOf } from '../../kube/watch/reflector.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
+import type { Windows } from '../../engine/promotion/finishing.ts';
 
 const TYPE = RESOURCES.ReleasePolicy;
 
@@ -76,6 +77,11 @@ export class Policies {
         until: undefined,
       };
     }
+  }
+
+  async windowsOf(release: Release, now: () => Date, signal: AbortSignal): Promise<Windows> {
+    if ((await this.closureFor(release, now, signal)) !== undefined) return 'Closed';
+    return this.known(release).some(({ spec }) => spec.windows?.[0] !== undefined) ? 'Open' : 'None';
   }
 
   #selecting(all: readonly ReleasePolicy[], release: Release): ReleasePolicy[] {

@@ -1,27 +1,28 @@
 // Whether a Release keeps the revision that it has taken although a newer one may start (docs/reference/promotion.md, "The rules").
 //
-// Example: commit 2 runs its migration when the window closes, and commit 3 arrives. Commit 3 could not start, and would leave commit 2
-// halfway. So the Release keeps commit 2 until its first wave has begun.
+// Example: commit 2 runs its migration when commit 3 arrives. If the window closed before the migration has ended, commit 3 could not start,
+// and would leave commit 2 halfway. So a Release with windows keeps commit 2 until its first wave has begun.
 import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { hasRolloutFailed, isWantedVersion, wantedFailure } from '../../api/version.ts';
 import { policyOf } from '../objects/policy.ts';
 import { hasSignals } from '../signals/timing.ts';
 import { takenRevision } from './seen.ts';
+import type { SyncRequest } from '../../api/syncRequest.ts';
 
 /** What surrounds a Release. */
 export interface Surroundings {
   hasEarlierStage: boolean;
   hasLaterStage: boolean;
-  /** It only has to be known while `hasOnlyBegunHooks`. */
-  isWindowClosed: boolean;
+  /** A policy with windows selects it. That only has to be known while `hasOnlyBegunHooks`. */
+  hasWindows: boolean;
 }
 
 export function mustFinish(
   release: Release,
-  { hasEarlierStage, hasLaterStage, isWindowClosed }: Surroundings,
+  { hasEarlierStage, hasLaterStage, hasWindows }: Surroundings,
 ): boolean {
   const { spec, status } = release;
-  if (isStartingBypass(release) || (isWindowClosed && hasOnlyBegunHooks(release))) return true;
+  if (isStartingBypass(release) || (hasWindows && hasOnlyBegunHooks(release))) return true;
   if (policyOf(release).isManual) return (hasEarlierStage || hasLaterStage) && isApplyingApproval(release);
   return (hasLaterStage || hasSignals(spec)) && takenRevision(status)?.state === 'Checking';
 }
@@ -37,6 +38,20 @@ export function hasOnlyBegunHooks({ status }: Release): boolean {
   const hasBegun =
     isWantedVersion(status, hookSync?.renderRef) && hooks.some(({ startedAt }) => startedAt !== undefined);
   return hasBegun && isBeforeWaves(status);
+}
+
+/** Whether the windows of a Release are open; `None` if no policy gives it any. */
+export type Windows = 'None' | 'Open' | 'Closed';
+
+/**
+ * Whether a sync request is only taken when the hook of the wanted version has ended. It would start that version over or replace it, and
+ * a closed window could then stop both. A bypass, and a forced sync in an open window, start their version at once.
+ */
+export function waitsForHook(release: Release, { bypass, force }: SyncRequest, windows: Windows): boolean {
+  const isRunning =
+    hasOnlyBegunHooks(release) && release.status?.hooks?.some(({ state }) => state === 'Running') === true;
+  const startsAtOnce = bypass !== undefined || (force && windows === 'Open');
+  return isRunning && windows !== 'None' && !startsAtOnce;
 }
 
 function isBeforeWaves(status: ReleaseStatus | undefined): boolean {

@@ -10,6 +10,7 @@ export const SITUATIONS = [
   'a commit waits for signals in a last stage',
   'a bad answer ends the wait',
   'undecided signals end the wait',
+  'a bypass ends the wait',
   'a revert ends the wait',
   'a forced sync ends the wait',
   'a version waits for a freeze',

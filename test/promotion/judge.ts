@@ -19,6 +19,8 @@ interface Track {
   withdrawn: Set<Version>;
   /** The first position in the history of the branch that can be what the stage runs. */
   position: number;
+  /** The version of the revision that a person has last asked for by name. */
+  named?: Version;
 }
 
 export class Judge {
@@ -49,6 +51,7 @@ export class Judge {
 
   started(stage: SimulatedStage, version: Version): void {
     const track = this.#trackOf(stage);
+    const before = track.tries.at(-1);
     track.tries.push({
       version,
       isByPin: stage.isPinned,
@@ -65,9 +68,12 @@ export class Judge {
       if (withdrawn.has(version))
         throw new Violation('withdrawn', `${what}, which was withdrawn in ${earlier.name}`);
     }
-    const position = this.#heads.findIndex(
-      (head, index) => index >= track.position && head.version === version,
-    );
+    // A person may name any revision that is not older than the one that runs, which after a rollback is the pinned one.
+    const isNamedAfterPin = track.named === version && before?.isByPin === true;
+    const oldest = isNamedAfterPin
+      ? this.#heads.findIndex((head) => head.version === before.version)
+      : track.position;
+    const position = this.#heads.findIndex((head, index) => index >= oldest && head.version === version);
     if (position < 0)
       throw new Violation('stepBack', `${what}, which the branch has not had since its last version`);
     track.position = position;
@@ -96,6 +102,16 @@ export class Judge {
       withdrawn.add(one.version);
       one.isWithdrawn = true;
     }
+  }
+
+  named(stage: SimulatedStage, version: Version): void {
+    this.#trackOf(stage).named = version;
+  }
+
+  /** A force push has removed a revert before it began. The version that still runs is the head again, and may pass again. */
+  wantedAgain(stage: SimulatedStage): void {
+    const current = this.#trackOf(stage).tries.at(-1);
+    if (current?.isWithdrawn === true) Object.assign(current, { isWithdrawn: false, isInDoubt: true });
   }
 
   /** A backup has no list of revisions. */

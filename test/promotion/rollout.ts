@@ -20,7 +20,6 @@ import { policyOf } from '../../engine/objects/policy.ts';
 import { defined } from '../../engine/objects/value.ts';
 import type { Plan } from '../../engine/plan/plan.ts';
 import type { PolicyClosure } from '../../engine/policies/closure.ts';
-import { hasBypass } from '../../engine/promotion/finishing.ts';
 import { hasPassedBefore } from '../../engine/promotion/withdrawals.ts';
 import { isPassingSignals } from '../../engine/signals/state.ts';
 import { continueAttempt, startClocks, syncAttempt } from '../../engine/status/attempt.ts';
@@ -201,11 +200,13 @@ class Rollout {
       this.#isApplied ||
       this.#hooks.hooks.some(({ startedAt }) => startedAt !== undefined);
     if (hasBegun || hasPassedBefore(this.#release, { renderRef: this.#renderRef })) return undefined;
-    return this.#closedWindow(attempt) ?? this.#unfinishedSignals(attempt);
+    return attempt.isBypassing === true
+      ? undefined
+      : (this.#closedWindow() ?? this.#unfinishedSignals(attempt));
   }
 
-  #closedWindow({ request }: Attempt): Stop | undefined {
-    const closure = hasBypass(this.#release.status, request) ? undefined : this.#around.closure();
+  #closedWindow(): Stop | undefined {
+    const closure = this.#around.closure();
     if (closure === undefined) return undefined;
     this.#around.requeueAt(closure.until ?? Infinity);
     return { ...waitFor('WaitingForWindow'), window: defined({ policy: closure.policy }) };

@@ -3,7 +3,8 @@
 //
 // Example: `signalsFor` is a minute, so a version needs four good answers. It has had two, and then Prometheus is down. If the status
 // says that it has passed, or if the next commit starts before the signals are undecided, a rule is broken.
-import { hasVersionPassed } from '../../api/version.ts';
+import { hasVersionPassed, wasTakenBack } from '../../api/version.ts';
+import { isHeldBySignals } from '../../engine/signals/state.ts';
 import type { Reached } from './coverage.ts';
 import type { Reading } from './prometheus.ts';
 import type { SimulatedStage } from './stage.ts';
@@ -34,6 +35,8 @@ export class SignalJudge {
   #check: Check | undefined;
   /** A forced sync waits to begin its version. */
   #isForced = false;
+  /** Each ends when a version starts. */
+  readonly #bypassed = new Set<Version>();
   #hookEnd = -Infinity;
 
   constructor(stage: SimulatedStage, reached: Reached) {
@@ -49,7 +52,8 @@ export class SignalJudge {
     const isPromoted = release.status?.revisions?.some(
       ({ renderRef, state }) => renderRef === version.renderRef && state === 'Passed',
     );
-    if (!hasVersionPassed(release, version.renderRef) && isPromoted !== true) return false;
+    const isNewTry = wasTakenBack(release, version.renderRef) && isHeldBySignals(release, version.renderRef);
+    if (isNewTry || (!hasVersionPassed(release, version.renderRef) && isPromoted !== true)) return false;
 
     if (!this.#accepted.has(version) && (version.isHarmful || !this.#proven.has(version)))
       throw new Violation('unproven', `${version.name} has passed ${name} without enough good answers`);
@@ -69,7 +73,11 @@ export class SignalJudge {
   asked(reading: Reading, now: number): void {
     const [stage, check] = [this.#stage, this.#check];
     if (check === undefined || stage.signal === undefined) return;
-    if (stage.isPinned || hasVersionPassed(stage.release, check.version.renderRef))
+    const { renderRef } = check.version;
+    if (
+      stage.isPinned ||
+      (hasVersionPassed(stage.release, renderRef) && !wasTakenBack(stage.release, renderRef))
+    )
       throw new Violation(
         'askedAtRest',
         `${stage.name} asks about ${check.version.name}, which needs no verdict`,
@@ -93,6 +101,7 @@ export class SignalJudge {
     if (check === undefined) return;
     if (this.#isUnderWay(check)) {
       if (this.#isForced) this.#reached('a forced sync ends the wait');
+      else if (this.#bypassed.has(version)) this.#reached('a bypass ends the wait');
       else if (this.#passed.has(version)) this.#reached('a revert ends the wait');
       else if (check.readings.has('Bad')) this.#reached('a bad answer ends the wait');
       else if (this.#isUndecided(check, now)) this.#reached('undecided signals end the wait');
@@ -113,6 +122,7 @@ export class SignalJudge {
   started(version: Version): void {
     this.#hookEnd = -Infinity;
     this.#isForced = false;
+    this.#bypassed.clear();
     this.#check = {
       version,
       since: undefined,
@@ -142,6 +152,10 @@ export class SignalJudge {
 
   forced(): void {
     this.#isForced = true;
+  }
+
+  bypassed(version: Version): void {
+    this.#bypassed.add(version);
   }
 
   /** By a pin or a restore. */

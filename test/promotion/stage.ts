@@ -7,7 +7,7 @@ import type { SyncRequest } from '../../api/syncRequest.ts';
 import { defined } from '../../engine/objects/value.ts';
 import { closureOf, type PolicyClosure } from '../../engine/policies/closure.ts';
 import { type Choice, choose, nextChoiceAt, type Situation } from '../../engine/promotion/choose.ts';
-import { hasOnlyBegunHooks } from '../../engine/promotion/finishing.ts';
+import { hasOnlyBegunHooks, waitsForHook, type Windows } from '../../engine/promotion/finishing.ts';
 import { headRevisionOf } from '../../engine/promotion/seen.ts';
 import type { PromotionStage } from '../../engine/promotion/stages.ts';
 import { revertedBy } from '../../engine/promotion/withdrawals.ts';
@@ -197,7 +197,8 @@ export class SimulatedStage {
       const progress = this.#progress(now);
       this.write(statusOf(this.release, progress, dateAt(now)));
       this.#requeueAt(nextChoiceAt(this.release, progress.choice, msAt(now)) ?? Infinity);
-      if (this.dueAt > now) return;
+      const hasRequestLeft = this.#request !== undefined && !hasOnlyBegunHooks(this.release);
+      if (this.dueAt > now && !hasRequestLeft) return;
     }
     throw new Error(`${this.name} reconciles without end`);
   }
@@ -211,8 +212,10 @@ export class SimulatedStage {
       key: `shop/${name}`,
       release,
     }));
-    const given = this.#request;
-    this.#request = undefined;
+    const windows = this.#windows(now);
+    const waits = this.#request !== undefined && waitsForHook(this.release, this.#request, windows);
+    const given = waits ? undefined : this.#request;
+    if (!waits) this.#request = undefined;
     if (this.isSuspended || this.#polled === undefined)
       return {
         stages,
@@ -232,8 +235,8 @@ export class SimulatedStage {
 
     const head = headRevisionOf(this.release, this.#polled.commit.revision, dateAt(this.#polled.at));
     const { request, choice } = this.#takeRequest(given, now, (one) => {
-      const isWindowClosed = hasOnlyBegunHooks(this.release) && this.#closure(now) !== undefined;
-      return this.#choose({ head, stages, hasLaterStage: this.hasLaterStage, isWindowClosed, request: one });
+      const hasWindows = hasOnlyBegunHooks(this.release) && windows !== 'None';
+      return this.#choose({ head, stages, hasLaterStage: this.hasLaterStage, hasWindows, request: one });
     });
     const { revision } = choice.taken;
     const render = { renderRef: this.#render(revision).renderRef, revision };
@@ -303,6 +306,11 @@ export class SimulatedStage {
     const objects = this.policies.map(({ object }) => object);
     const { closure = (closureAt, ms) => closureAt(ms) } = this.#fault;
     return closure((ms) => closureOf(objects, ms), msAt(now));
+  }
+
+  #windows(now: number): Windows {
+    if (this.policies.length === 0) return 'None';
+    return hasOnlyBegunHooks(this.release) && this.#closure(now) !== undefined ? 'Closed' : 'Open';
   }
 
   #ask(signal: ReleaseSignal, { baselineAt }: Started, now: number): Answer {

@@ -123,6 +123,7 @@ class Week {
     stage.witness = {
       rendered: (version) => {
         if (version !== stage.runs?.version) judge.returnedTo(stage, version);
+        else if (version === stage.head?.version) judge.wantedAgain(stage);
         windows.rendered(version);
       },
       startedHook: (version) => {
@@ -280,9 +281,12 @@ class Week {
         signals.forced();
         windows.forced(this.#now);
         break;
-      case 'name':
-        stage.request({ id, revision: this.#dice.oneOf([...this.#commits.keys()].slice(-6)) });
+      case 'name': {
+        const { revision, version } = this.#dice.oneOf([...this.#commits.values()].slice(-6));
+        stage.request({ id, revision });
+        this.#judge.named(stage, version);
         break;
+      }
       case 'bypass': {
         const { revision, version } = this.#dice.oneOf([
           this.#head,
@@ -292,6 +296,8 @@ class Week {
         stage.poll(this.#head, this.#now);
         stage.request({ id, revision, bypass: 'a hotfix' });
         windows.bypassed(version);
+        signals.bypassed(version);
+        this.#judge.named(stage, version);
         break;
       }
       case 'accept':

@@ -46,9 +46,9 @@ export async function fetchChosen(
   const around = {
     stages: await readEarlierStages(run, request),
     hasLaterStage: services.stages.hasLaterStage(release),
-    isWindowClosed:
+    hasWindows:
       hasOnlyBegunHooks(release) &&
-      (await services.policies.closureFor(release, services.now, run.signal)) !== undefined,
+      (await services.policies.windowsOf(release, services.now, run.signal)) !== 'None',
     request,
   };
   if (!mayStayBehind(release, around)) {

@@ -126,7 +126,7 @@ const FAULTS: [Rule, string, Mood, Fault][] = [
     'halfway',
     'takes the next commit in a closed window',
     'rough',
-    { situation: (given) => ({ ...given, isWindowClosed: false }) },
+    { situation: (given) => ({ ...given, hasWindows: false }) },
   ],
 ];
 
