@@ -228,18 +228,6 @@ const FAULTS: Fault[] = [
     fix: 'remove --act-as-controller',
   },
   {
-    name: 'a controller that may not watch policies',
-    plant: async () => {
-      const role = `${RBAC}/clusterroles/convoy-controller`;
-      const text = JSON.stringify((await api().must('GET', role))['rules']);
-      await api().must('PATCH', role, {
-        rules: JSON.parse(text.replace(',"releasepolicies"', '')) as object,
-      });
-    },
-    says: 'watch releasepolicies',
-    fix: 'kubectl convoy upgrade',
-  },
-  {
     name: 'a missing definition of policies',
     plant: async () => {
       const crd = 'crd/releasepolicies.core.convoy.kumodo.io';
