@@ -304,8 +304,10 @@ export class SimulatedStage {
 
   #closure(now: number): PolicyClosure | undefined {
     const objects = this.policies.map(({ object }) => object);
-    const { closure = (closureAt, ms) => closureAt(ms) } = this.#fault;
-    return closure((ms) => closureOf(objects, ms), msAt(now));
+    const closureAt = (ms: number) => closureOf(objects, ms);
+    return this.#fault.closure === undefined
+      ? closureAt(msAt(now))
+      : this.#fault.closure(closureAt, msAt(now));
   }
 
   #windows(now: number): Windows {

@@ -194,7 +194,9 @@ test('an invalid health rule is rejected with the rule and the position of the e
 
 test('a request that passes windows needs the verb bypass, and a team cannot list namespaces in a policy', async () => {
   const rbac = `/apis/rbac.authorization.k8s.io/v1/namespaces/${admission.namespace}`;
-  const rules = [{ apiGroups: ['core.convoy.kumodo.io'], resources: ['releases'], verbs: ['get', 'create', 'patch'] }];
+  const rules = [
+    { apiGroups: ['core.convoy.kumodo.io'], resources: ['releases'], verbs: ['get', 'create', 'patch'] },
+  ];
   await admission.api.must('POST', `${rbac}/roles`, { metadata: { name: 'edit' }, rules });
   const binding = { roleRef: { kind: 'Role', name: 'edit' }, subjects: [{ kind: 'User', name: 'bob' }] };
   await admission.api.must('POST', `${rbac}/rolebindings`, { metadata: { name: 'edit' }, ...binding });
@@ -205,8 +207,18 @@ test('a request that passes windows needs the verb bypass, and a team cannot lis
   const bypassing = release(FINE, { name: 'shop', annotations });
   expect((await admission.apply(bypassing, [], asBob)).stderr).toContain('grant the verb bypass');
   expect(await admission.apply(bypassing)).toMatchObject({ code: 0 });
-  expect(await admission.apply({ ...bypassing, spec: { ...FINE, interval: '1m' } }, [], asBob), 'a later edit').toMatchObject({ code: 0 });
+  expect(
+    await admission.apply({ ...bypassing, spec: { ...FINE, interval: '1m' } }, [], asBob),
+    'a later edit',
+  ).toMatchObject({ code: 0 });
 
-  const policy = { apiVersion: API_VERSION, kind: 'ReleasePolicy', metadata: { name: 'all' }, spec: { namespaces: ['*'] } };
-  expect((await admission.apply(policy)).stderr).toContain('only a ReleasePolicy in convoy-system can list namespaces');
+  const policy = {
+    apiVersion: API_VERSION,
+    kind: 'ReleasePolicy',
+    metadata: { name: 'all' },
+    spec: { namespaces: ['*'] },
+  };
+  expect((await admission.apply(policy)).stderr).toContain(
+    'only a ReleasePolicy in convoy-system can list namespaces',
+  );
 });

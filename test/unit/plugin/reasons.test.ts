@@ -6,7 +6,7 @@ import { RolloutFollower } from '../../../client/follow/rolloutFollower.ts';
 import { readinessOf } from '../../../client/state/readiness.ts';
 import { readRelease } from '../../../engine/members/release.ts';
 import { commitsOfRelease } from '../../../engine/notifications/commits.ts';
-import { outcomeOf } from '../../../engine/sets/input.ts';
+import { outcomeOf } from '../../../engine/sets/releaseHealth.ts';
 import { plainLines } from '../../../engine/summary/advice.ts';
 import { before, condition, digest, release } from './release.ts';
 import { remedyFor } from '../../../engine/summary/remedies.ts';

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { API_VERSION } from '../../../../api/group.ts';
 import type { Release, ReleaseStatus } from '../../../../api/release.ts';
 import type { ReleasePolicy } from '../../../../api/releasePolicy.ts';
 import { PolicyNotifier } from '../../../../controller/policies/policyNotifier.ts';
@@ -16,6 +17,8 @@ function installation(events?: ['Failed' | 'Succeeded']) {
   const policies = ['convoy-system', 'a'].map((namespace) => {
     const notifications = [{ format: 'JSON', secretRef: { name: namespace }, ...(events && { events }) }];
     return {
+      apiVersion: API_VERSION,
+      kind: 'ReleasePolicy',
       metadata: { namespace, name: 'all' },
       spec: { namespaces: ['*'], notifications },
     } as ReleasePolicy;
@@ -29,7 +32,7 @@ function installation(events?: ['Failed' | 'Succeeded']) {
       linkTo: () => undefined,
       send: ({ name }, postOf) => void sent[name]?.push(postOf({ installation: '', token: () => '' }).body),
     },
-    clientOf: () => ({}) as KubeClient,
+    clientOf: () => Object.create(null) as KubeClient,
     onError: () => expect.unreachable(),
   });
   const stored = new Map<string, ReleaseStatus>();
