@@ -12,6 +12,7 @@ import type {
   Release,
   ReleaseStatus,
   RenderRecord,
+  RevisionEntry,
   Stranded,
   Unfinished,
 } from './release.ts';
@@ -158,30 +159,31 @@ export function hasVersionPassed(release: Release, renderRef: string | undefined
 }
 
 /**
- * Whether users have gone back from a version since it last passed, by a revert, a pin or an older input. If it comes again, it is a new try.
+ * Whether a commit has reverted the version, which has not passed again since. If it comes again, it is a new try. A pin does not count:
+ * its end is a decision of a person.
  * @param chartInput the same input can give a chart another render
  */
-export function wasTakenBack(
+export function wasReverted(
   { status }: Release,
   renderRef: string | undefined,
   chartInput?: string,
 ): boolean {
-  const { revisions = [], history = [] } = status ?? {};
-  const judged = revisions.find(
+  const { revisions = [] } = status ?? {};
+  const versionOf = (entry: RevisionEntry): string | undefined => entry.chartInput ?? entry.renderRef;
+  const index = revisions.findIndex(
     (entry) =>
       (entry.renderRef === renderRef || (chartInput !== undefined && entry.chartInput === chartInput)) &&
       entry.state !== 'Pending' &&
       entry.state !== 'Checking',
   );
-  if (judged?.state === 'Withdrawn') return true;
-
-  // Not each source has revisions. The history, newest first, shows a return as a render that is older than the one before it.
-  const lastPassedAt = history.findIndex((entry) => entry.renderRef === renderRef && entry.unproven !== true);
-  const firstAppliedAt = (ref: string | undefined): number =>
-    history.findLastIndex((entry) => entry.renderRef === ref);
-  return history
-    .slice(0, Math.max(lastPassedAt, 0))
-    .some((later) => firstAppliedAt(later.renderRef) > firstAppliedAt(renderRef));
+  const judged = revisions[index];
+  if (judged?.state !== 'Withdrawn') return false;
+  // The list has the newest revision first. A revert is a later one with the version of an earlier one.
+  const earlier = new Set(revisions.slice(index + 1).map(versionOf));
+  return revisions
+    .slice(0, index)
+    .map(versionOf)
+    .some((later) => later !== undefined && later !== versionOf(judged) && earlier.has(later));
 }
 
 /** Whether the version has passed, and no other version has become the fallback since. */

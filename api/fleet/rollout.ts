@@ -19,7 +19,7 @@ import {
 } from '../schema.ts';
 
 const ROLLOUT_STATES = ['Running', 'Paused', 'Completed', 'Aborted', 'Superseded'] as const;
-export const WAVE_STEPS = ['Waiting', 'Updating', 'Soaking'] as const;
+const WAVE_STEPS = ['Waiting', 'Updating', 'Soaking'] as const;
 /** What a rollout can wait for. */
 export const WAITS = [
   'Measurement',

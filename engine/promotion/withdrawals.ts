@@ -4,7 +4,7 @@
 // that version again. Either withdraws the commits 2 and 3, so that no later stage starts them.
 import { MAX_REVISIONS } from '../../api/limits.ts';
 import type { Release, RevisionEntry } from '../../api/release.ts';
-import { hasVersionPassed, wasTakenBack } from '../../api/version.ts';
+import { hasVersionPassed, wasReverted } from '../../api/version.ts';
 import { hasReachedCluster, lacksVerdict } from './seen.ts';
 
 /** A render, with the input of its chart if it has one. */
@@ -16,11 +16,11 @@ export function isSameVersion(one: Version, other: Version): boolean {
   return own !== undefined && own === theirs;
 }
 
-/** Whether the version has passed on this Release, as this render or as another one of the same chart and values, and was not taken back. */
+/** Whether the version has passed on this Release, as this render or as another one of the same chart and values, and was not reverted. */
 export function hasPassedBefore(release: Release, version: Version): boolean {
   const same = (release.status?.revisions ?? []).filter((entry) => isSameVersion(entry, version));
   const hasPassed = [version, ...same].some(({ renderRef }) => hasVersionPassed(release, renderRef));
-  return hasPassed && !wasTakenBack(release, version.renderRef, version.chartInput);
+  return hasPassed && !wasReverted(release, version.renderRef, version.chartInput);
 }
 
 /** The revisions that were taken after the pinned render. A render that the list does not know is older than all of them. */

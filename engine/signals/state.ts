@@ -4,15 +4,15 @@
 // waits. The state of v1 is NotNeeded, so a rollback to it is ready at once.
 import type { Release } from '../../api/release.ts';
 import type { SignalsStatus } from '../../api/releaseSignals.ts';
-import { appliedVersion, hasVersionPassed, isAppliedVersion, wasTakenBack } from '../../api/version.ts';
+import { appliedVersion, hasVersionPassed, isAppliedVersion, wasReverted } from '../../api/version.ts';
 import { hasSignals } from './timing.ts';
 
-/** NotNeeded: the Release has no signals, or the version has passed before, and was not taken back. */
+/** NotNeeded: the Release has no signals, or the version has passed before, and was not reverted. */
 export type SignalsState = SignalsStatus['state'] | 'NotNeeded';
 
 export function signalsStateOf(release: Release, renderRef: string): SignalsState {
   if (!hasSignals(release.spec)) return 'NotNeeded';
-  if (hasVersionPassed(release, renderRef) && !wasTakenBack(release, renderRef)) return 'NotNeeded';
+  if (hasVersionPassed(release, renderRef) && !wasReverted(release, renderRef)) return 'NotNeeded';
   return recordOf(release, renderRef)?.state ?? 'Pending';
 }
 

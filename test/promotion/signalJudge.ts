@@ -3,7 +3,7 @@
 //
 // Example: `signalsFor` is a minute, so a version needs four good answers. It has had two, and then Prometheus is down. If the status
 // says that it has passed, or if the next commit starts before the signals are undecided, a rule is broken.
-import { hasVersionPassed, wasTakenBack } from '../../api/version.ts';
+import { hasVersionPassed, wasReverted } from '../../api/version.ts';
 import { isHeldBySignals } from '../../engine/signals/state.ts';
 import type { Reached } from './coverage.ts';
 import type { Reading } from './prometheus.ts';
@@ -52,7 +52,7 @@ export class SignalJudge {
     const isPromoted = release.status?.revisions?.some(
       ({ renderRef, state }) => renderRef === version.renderRef && state === 'Passed',
     );
-    const isNewTry = wasTakenBack(release, version.renderRef) && isHeldBySignals(release, version.renderRef);
+    const isNewTry = wasReverted(release, version.renderRef) && isHeldBySignals(release, version.renderRef);
     if (isNewTry || (!hasVersionPassed(release, version.renderRef) && isPromoted !== true)) return false;
 
     if (!this.#accepted.has(version) && (version.isHarmful || !this.#proven.has(version)))
@@ -76,7 +76,7 @@ export class SignalJudge {
     const { renderRef } = check.version;
     if (
       stage.isPinned ||
-      (hasVersionPassed(stage.release, renderRef) && !wasTakenBack(stage.release, renderRef))
+      (hasVersionPassed(stage.release, renderRef) && !wasReverted(stage.release, renderRef))
     )
       throw new Violation(
         'askedAtRest',

@@ -158,16 +158,33 @@ test.each<[string, Record<string, number>, Record<string, number>, string]>([
 });
 
 test.each<[string, string[], string, string]>([
-  ['the version before', ['v2', 'v1'], 'v1', 'NotNeeded'],
-  ['a version that a revert has taken back', ['v1', 'v2', 'v1'], 'v2', 'Pending'],
-  ['that version, while it runs again', ['v2?', 'v1', 'v2', 'v1'], 'v2', 'Pending'],
-  ['that version, after it has passed again', ['v2', 'v1', 'v2', 'v1'], 'v2', 'NotNeeded'],
-  ['a second revert', ['v2', 'v1', 'v2', 'v1'], 'v1', 'NotNeeded'],
-  ['the target of an automatic rollback', ['v2', 'v3?', 'v2', 'v1'], 'v2', 'NotNeeded'],
-])('The signals of %s', (_, applied, renderRef, state) => {
-  const history = applied.map((name) => ({ renderRef: name.replace('?', ''), unproven: name.endsWith('?') }));
-  const release = { spec: { healthAssessment: { signals: [signalOf()] } }, status: { history } };
-  expect(signalsStateOf(release as Release, renderRef)).toBe(state);
+  ['the version before', ['v2 Passed', 'v1 Passed'], 'v1', 'NotNeeded'],
+  [
+    'a reverted version that comes again',
+    ['v2 Pending', 'v1 Passed', 'v2 Withdrawn', 'v1 Passed'],
+    'v2',
+    'Pending',
+  ],
+  [
+    'that version, after it has passed',
+    ['v2 Passed', 'v1 Passed', 'v2 Withdrawn', 'v1 Passed'],
+    'v2',
+    'NotNeeded',
+  ],
+  ['a second revert', ['v2 Passed', 'v1 Passed', 'v2 Withdrawn', 'v1 Passed'], 'v1', 'NotNeeded'],
+  [
+    'the version from before a pin',
+    ['v2 Pending', 'v3 Withdrawn', 'v2 Withdrawn', 'v1 Passed'],
+    'v2',
+    'NotNeeded',
+  ],
+])('The signals of %s', (_, entries, renderRef, expected) => {
+  const revisions = entries
+    .map((entry) => entry.split(' '))
+    .map(([ref, state]) => ({ renderRef: ref, state }));
+  const history = [{ renderRef: 'v2' }, { renderRef: 'v1' }];
+  const release = { spec: { healthAssessment: { signals: [signalOf()] } }, status: { history, revisions } };
+  expect(signalsStateOf(release as Release, renderRef)).toBe(expected);
 });
 
 test('A forced sync of a failed version keeps its baseline', () => {
