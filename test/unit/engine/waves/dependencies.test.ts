@@ -155,8 +155,8 @@ test.each([
   const conditions = [
     { type: 'Ready', status: 'False', reason },
     { type: 'Applied', status: 'False', reason },
-    { type: 'Healthy', status: 'True' },
-  ].map((condition) => ({ ...condition, observedGeneration: 1 }));
+    { type: 'Healthy', status: 'True', observedGeneration: 0 },
+  ].map((condition) => ({ observedGeneration: 1, ...condition }));
   const versions = { lastAttempted: { renderRef: 'new' }, lastSuccessful: { renderRef: 'old' } };
   const ingress = release('ingress', {
     spec: { source },
