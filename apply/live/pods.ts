@@ -1,14 +1,15 @@
 // Reads the pods of a workload, to explain a failure or to replace those that are stuck.
 import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { CoreV1Event, V1DeploymentSpec, Wire } from '../../api/wire.ts';
+import { cannotStart } from '../../engine/pods/crashes.ts';
 import { isExplainedBy, type PodGroup, podGroups } from '../../engine/pods/podGroups.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
 import { type Sparing, stuckPods } from '../../engine/pods/stuckPods.ts';
-import { isPodOf, newRevisionOf } from '../../engine/pods/workload.ts';
+import { isPodOf, newRevisionOf, revisionOf } from '../../engine/pods/workload.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { labelSelectorText, workloadOf } from '../../kube/find.ts';
 import { type ApiResource, PODS } from '../../kube/resource.ts';
-import { type ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';
+import { type ApiError, isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 
 /** One page is enough to find out why pods fail. */
 const MAX_PODS = 500;
@@ -45,6 +46,14 @@ export async function podsOf(client: KubeClient, key: ObjectKey): Promise<Worklo
   const { items } = await client.list<Pod>(PODS, { namespace, labelSelector, limit: MAX_PODS });
   const pods = items.filter((pod) => isPodOf(workload, pod));
   return { pods, revision: newRevisionOf(workload, pods) };
+}
+
+/** Whether the newest pods of a workload keep crashing, or cannot pull their image. False without the right to list pods. */
+export async function hasCrashingPods(client: KubeClient, key: ObjectKey, nowMs: number): Promise<boolean> {
+  const { pods = [], revision } = (await podsOf(client, key).catch(unless(isForbidden, isNotFound))) ?? {};
+  return pods.some(
+    (pod) => (revision === undefined || revisionOf(pod) === revision) && cannotStart(pod, nowMs),
+  );
 }
 
 /**

@@ -68,7 +68,7 @@ export class FleetCatalogue {
     const isOfSet = (keeper ?? fleets[0])?.spec.members.releaseSet !== undefined;
     const version = isOfSet ? revisionNameOf(release) : versionAt(release, versionPath).version;
     const isUpdating = keeper !== undefined && wantsPodsReplaced(keeper, version);
-    return { version, isOfSet, isOfSource: isOfSet || versionPath.startsWith('/spec/source/'), isUpdating };
+    return { version, isOfSource: isOfSet || versionPath.startsWith('/spec/source/'), isUpdating };
   }
 
   /** Calls `changed` with each Release that joins or leaves a Fleet. */

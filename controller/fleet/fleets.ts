@@ -292,6 +292,7 @@ export class Fleets {
     if (ofSet !== undefined && 'reason' in ofSet) return { members: [], blocker: ofSet };
     known.content = ofSet?.content;
     const byRule = await this.#rules.of(fleet, signal);
+    await this.#pollCrashes(fleet, known, source);
     const older = this.#fleets
       .list()
       .filter(
@@ -308,6 +309,7 @@ export class Fleets {
       expressions: this.#conditions,
       valuesOf: values.of,
       byRule,
+      isCrashing: (object) => known.crashing.has(object),
       affected: ofSet?.affected,
     });
     if (isIncomplete) return undefined;
@@ -324,6 +326,14 @@ export class Fleets {
       ofSet: ofSet?.ofSet,
       askedMs,
     };
+  }
+
+  async #pollCrashes(fleet: Fleet, known: KnownFleet, source: MemberSource): Promise<void> {
+    if (areReleases(fleet.spec.members)) return;
+    const { spec, status } = this.#records.rolloutOf(fleet) ?? {};
+    const rollout = status?.state === 'Running' ? spec : undefined;
+    const nowMs = this.#services.now().getTime();
+    await known.crashing.poll(this.#clientOf(fleet), source, { members: known.view.members, rollout, nowMs });
   }
 
   #tick(fleet: Fleet, known: KnownFleet, { askedMs: nowMs = performance.now(), ...seen }: Seen): Decision {

@@ -8,6 +8,7 @@ import { Freshness } from './freshness.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { Refusal } from './writer.ts';
 import type { MemberSource } from './source.ts';
+import { CrashingWorkloads } from './crashingWorkloads.ts';
 
 /** Time until a member whose update was refused is tried again. */
 const REFUSED_MS = 30_000;
@@ -28,6 +29,7 @@ export interface KnownFleet {
   /** Where its members were found last. */
   source?: MemberSource;
   memory: Memory;
+  crashing: CrashingWorkloads;
   unstoredMs: number;
   firstMs: number;
   lastMs: number;
@@ -82,6 +84,7 @@ export function nothingKnown(
     wake,
     written,
     memory: new Map(),
+    crashing: new CrashingWorkloads(),
     unstoredMs: 0,
     firstMs: nowMs,
     lastMs: nowMs,

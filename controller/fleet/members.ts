@@ -18,6 +18,7 @@ interface MembersOptions {
   /** Reads the signals that pods do not report. */
   valuesOf: (object: KubeObject) => Pick<Member, 'values' | 'idle'>;
   byRule: ByRule;
+  isCrashing: (object: KubeObject) => boolean;
   /** For the Fleet of a ReleaseSet: its only members, with their revisions. */
   affected?: Affected | undefined;
 }
@@ -32,7 +33,7 @@ export interface Members {
 
 export function membersOf(
   fleet: Fleet,
-  { source, older, labelsOf, expressions, valuesOf, byRule, affected }: MembersOptions,
+  { source, older, labelsOf, expressions, valuesOf, byRule, isCrashing, affected }: MembersOptions,
 ): Members {
   const { namespace = '' } = fleet.metadata;
   const { skipWhen, failedWhen } = fleet.spec.members;
@@ -66,6 +67,7 @@ export function membersOf(
         values,
         idle,
         byRule: byRule(object),
+        isCrashing: isCrashing(object),
         ...affected?.get(object),
       }),
     );

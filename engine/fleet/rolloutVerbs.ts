@@ -57,10 +57,10 @@ export function expedite(rollout: FleetRollout, input: FleetInput, action: Fleet
       refused: `wave ${canary.wave} is paused, and this Fleet never completed ${spec.version}: use --skip-canary to update all members anyway`,
     };
 
-  const skipsUnprovenCanary = skipCanary && !spec.completedBefore && canary.provenBy === undefined;
+  const skipsCanary = skipCanary && !spec.completedBefore;
   const change: StatusChange = {
     mode: needsCanary ? 'CanaryFirst' : 'Expedited',
-    ...(skipsUnprovenCanary && { canary: { wave: canary.wave, skippedBy: action.metadata.name } }),
+    ...(skipsCanary && { canary: { wave: canary.wave, skippedBy: action.metadata.name } }),
     ...(mayBypass && { bypassesWindows: true }),
   };
   if (status.state === 'Paused') return { ...resumed(rollout, input), ...change };

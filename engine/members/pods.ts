@@ -60,10 +60,12 @@ export function workloadPodsOf(object: KubeObject): WorkloadPods | undefined {
     (sets, step) => childrenOf(sets, (element) => element === step),
     ownersOf(object, FIELD_MANAGER).others,
   );
+  // Without pods, none is old, even before its controller has seen the change. A DaemonSet only says in its status how many it wants.
+  const isAsleep = wanted === 0 && all === 0 && object.kind !== 'DaemonSet';
   return {
     wanted,
     ready: all > updated && isCounted ? 0 : ready,
-    isUpdated: !isCounted || (isCurrent && updated >= wanted && all <= updated),
+    isUpdated: !isCounted || isAsleep || (isCurrent && updated >= wanted && all <= updated),
     images: imagesOf(object),
     isEdited: editors.length > 0,
   };

@@ -93,11 +93,11 @@ export function migratedEntries(
 
 /** The record of a set, without its number. @throws StoredByNewer */
 export function migratedRecord<Record extends { changes: StoredChange[] }>(
-  stored: Record & Numbered & { clusters?: unknown; expeditedBy?: unknown },
+  stored: Record & Numbered & { clusters?: unknown; expeditedBy?: unknown; ownAccounts?: unknown },
   what: string,
 ): Record {
   refuseNewer(stored, what);
-  const record = omit(stored, 'format', 'clusters', 'expeditedBy') as unknown as Record;
+  const record = omit(stored, 'format', 'clusters', 'expeditedBy', 'ownAccounts') as unknown as Record;
   return isEarlier(stored) ? { ...record, changes: heldAsAWhole(stored.changes) } : record;
 }
 

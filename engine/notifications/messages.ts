@@ -132,6 +132,7 @@ export function setMessage(
   event: string,
 ): Message {
   const { reason = '', message = '' } = conditionOf(status.conditions, 'Ready') ?? {};
-  const text = `ReleaseSet ${name} in ${namespace}: ${event} (${reason})\n${message}\nkubectl convoy set why ${name} -n ${namespace}`;
+  const more = `kubectl convoy set why ${name} -n ${namespace}`;
+  const text = `ReleaseSet ${name} in ${namespace}: ${event} (${reason})\n${message}${message.endsWith(more) ? '' : `\n${more}`}`;
   return { event, text, fields: { namespace, set: name, reason, revision: status.revision, message, text } };
 }

@@ -1,4 +1,4 @@
-// Accepts or refuses `fleet resume`, `expedite` and `set-version` on the Fleet of a set (docs/reference/fleet.md, "The Fleet of a set").
+// Accepts or refuses a command on the Fleet of a set (docs/reference/fleet.md, "The Fleet of a set").
 // The Fleet records the answer in the FleetAction, and the set then carries an accepted command out (applyCommand.ts).
 //
 // Example: web-prod is stopped, and has had a commit since. `fleet resume --application web` takes no Release, so it is refused. The
@@ -10,16 +10,17 @@ import { needsAgain } from '../fleet/actions.ts';
 import { closedWindow } from '../fleet/rolloutVerbs.ts';
 import { isOutage } from '../fleet/state/outage.ts';
 import { type Answer, currentRollout, isActive, type FleetInput } from '../fleet/state/input.ts';
+import { setWhyCommand } from '../summary/advice.ts';
 import { applicationsIn } from './applications.ts';
 import { type Command, type Effect, interpretCommand, isTakenWhole, type Taken } from './interpretCommand.ts';
 import { type Commanded, movesOf, movesToRevision } from './moves.ts';
-import { type Change, isHeld, isOpen, isPaused } from './state.ts';
+import { type Change, isHeld, isOpen, isSetPaused } from './state.ts';
 import { commandFor } from './waysOut.ts';
 
 /** How long a command waits for the set to read its sources. */
 const SOURCES_MS = 30_000;
 const MAX_LINES = 50;
-const WITH_APPLICATION = '--application works with resume, expedite and set-version --expedite';
+const WITH_APPLICATION = '--application works with abort, resume, expedite and set-version --expedite';
 
 /** One command, with what the set and its Fleet know. */
 interface Request {
@@ -46,7 +47,10 @@ export function answerTo(request: Request): SetAnswer {
       return effect.application === undefined
         ? answerGoBackForAll(request, effect.version)
         : answerGoBackFor(request, effect.application, effect.version);
-    case 'Stop':
+    case 'Pause':
+      return application === undefined ? answerPause(request) : { refused: WITH_APPLICATION };
+    case 'Abort':
+      return application === undefined ? 'ForFleet' : answerAbortFor(request, application, effect.changes);
     case 'Reopen':
     case 'None':
       if (verb === 'Approve' && set.refusal !== undefined) return { refused: set.refusal };
@@ -60,7 +64,7 @@ function untilSourceIsKnown(request: Request): Answer | undefined {
   if (awaitsSources(request)) return 'later';
   const { version: named, shown, skipCanary, application } = action.spec;
   const meant = named ?? shown ?? set.generated;
-  if (meant !== set.generated) {
+  if (meant !== set.generated && !isStillLatestFor(set, application, meant)) {
     const wouldSkipUnseen = named === undefined && skipCanary === true;
     return offerLatest(
       request,
@@ -69,6 +73,16 @@ function untilSourceIsKnown(request: Request): Answer | undefined {
   }
   if (set.refusal !== undefined) return { refused: set.refusal };
   return application === undefined ? undefined : ifUnknown(set, application);
+}
+
+/** Whether the commits since the revision have only changed other applications. */
+function isStillLatestFor(
+  { state }: Commanded,
+  application: string | undefined,
+  version: string | undefined,
+): boolean {
+  const holds = state.changes.filter(isHeld).filter(({ name }) => name === application);
+  return holds.length > 0 && holds.every(({ phase }) => phase.sameIn.includes(version ?? ''));
 }
 
 /** A resume or an expedite often follows a push. A stop that is asked for meanwhile does not wait behind it. */
@@ -80,12 +94,30 @@ function awaitsSources({ set: { read }, input: { actions, now }, action: { metad
   return !isStopAsked && now.getTime() - Date.parse(metadata.creationTimestamp ?? '') < SOURCES_MS;
 }
 
+/** Between two rollouts, the Fleet has nothing to pause, so the set keeps the pause. */
+function answerPause({ set, input }: Request): SetAnswer {
+  const rollout = currentRollout(input);
+  if (rollout !== undefined && isActive(rollout)) return 'ForFleet';
+  return isSetPaused(set.state)
+    ? { refused: 'the set is already paused' }
+    : { done: 'no change begins until you run fleet resume' };
+}
+
+function answerAbortFor({ set, input }: Request, application: string, changes: ReadonlySet<Change>): Answer {
+  const { hold } = input.fleet.status ?? {};
+  const rollout = currentRollout(input);
+  if (hold !== undefined && (rollout === undefined || isActive(rollout)))
+    return { refused: `all applications are on their way to ${hold.version}: abort without --application` };
+  if (changes.size > 0) return { done: `${application} is stopped, and the other applications go on` };
+  return ifUnknown(set, application) ?? { refused: `no change of ${application} is on its way` };
+}
+
 function answerEndPause({ set, input, action }: Request, taken: Taken): SetAnswer {
   const isRolloutPaused = currentRollout(input)?.status?.state === 'Paused';
   if (isRolloutPaused && !set.isOver) return 'ForFleet';
   if (taken.size > 0) return triedAgain(action, taken);
   if (isRolloutPaused) return { done: 'the source has replaced the paused change' };
-  if (set.state.changes.some(isPaused)) return { done: 'the pause has ended' };
+  if (isSetPaused(set.state)) return { done: 'the pause has ended' };
   const held = heldApplications(set);
   const advice =
     held.length === 0 ? '' : `; to roll out what is held, name one of ${listOf(held)} with --application`;
@@ -126,6 +158,11 @@ function answerExpedite(
   if (applications.size > 1 && !isOneCommit)
     return {
       refused: `several applications are on their way: name one of ${listOf(applications)} with --application`,
+    };
+
+  if (set.awaitsPruneApproval && returning.size === 0 && changes.every(({ kind }) => kind === 'Deletion'))
+    return {
+      refused: `${listOf(applications)} waits for an approval, which ${setWhyCommand(set.fleet)} prints`,
     };
 
   const waiting = changes.find(({ waitsFor }) => waitsFor !== undefined);
@@ -243,7 +280,7 @@ function offerLatest({ set, input, action }: Request, why: string): Answer {
 export function changesText(set: Commanded, action: FleetAction, now: Date): string {
   const { spec, metadata } = action;
   const effect = interpretCommand(spec, { ...set, now });
-  if (effect.is === 'Stop' || effect.is === 'Reopen' || effect.is === 'None') return '';
+  if (!('taken' in effect) && effect.is !== 'GoBack') return '';
 
   const hasReadSources = set.read === undefined || (set.read.for === metadata.uid && set.read.hasAnswer);
   const warning =

@@ -11,7 +11,7 @@ import { type Group, isChanged, type Tracking } from './edits.ts';
 import { accountFor, hasCanary } from './firstWave.ts';
 import { holdsAfterCommit } from './holds.ts';
 import type { SetFacts } from './input.ts';
-import { lanesOf } from './lanes.ts';
+import { lanesOf, pendingIn } from './lanes.ts';
 import { type Change, isHeld, isOpen, isRetried, isRollingOut, namesIn } from './state.ts';
 import { failCrashingChanges, releasesReplacedWhileUnready } from './superseded.ts';
 import { queued, stoppedByConvoy, unplanned } from './transitions.ts';
@@ -102,11 +102,25 @@ function newChange(
       kind,
       wanted: digestsOf(generated),
       since: facts.now.getTime(),
+      firstSince: productionWaitsSince(tracking, generated, allEarlier),
       canary: kind === 'Content' ? unpassedCanary(tracking, generated, allEarlier) : undefined,
       inherits: createsReleases ? allEarlier.flatMap(({ inherits = [] }) => inherits) : undefined,
     },
     { isRetried: allEarlier.some(isRetried) },
   );
+}
+
+/** If the new change replaces one that was on its way to production, production has been waiting since that began. */
+function productionWaitsSince(
+  { facts, state }: Tracking,
+  generated: readonly Release[],
+  earlier: readonly Change[],
+): number | undefined {
+  if (lanesOf(facts, generated).production.length === 0) return undefined;
+  const replaced = earlier.find(
+    (change) => isOpen(change) && pendingIn(facts, state, change).production.length > 0,
+  );
+  return replaced?.firstSince ?? replaced?.since;
 }
 
 /** A new change keeps the first wave that the change before it has not passed. */

@@ -16,14 +16,19 @@ export function applyCommand(facts: SetFacts, state: SetState, action: FleetActi
   const version = status.targetVersion ?? '';
   const effect = interpretCommand(spec, { ...facts, state, version });
   const whyFor = (deed: string): string => `${deed} by ${spec.actor ?? 'a user'}: ${spec.reason}`;
-  // During `fleet set-version`, the Fleet may have resumed or expedited the user's own rollout, which has no changes.
+  // During `fleet set-version`, the Fleet may have paused, resumed or expedited the user's own rollout, which has no changes.
   const wasForRolloutOfUser =
     facts.fleet?.status?.hold !== undefined && facts.rollout?.status?.lastAction === metadata.name;
 
   switch (effect.is) {
-    case 'Stop': {
-      const why = whyFor(effect.how.toLowerCase());
-      return withEach(state, effect.changes, (change) => stoppedByUser(change, why, effect.how));
+    case 'Pause':
+      if (effect.changes.size === 0 && !wasForRolloutOfUser) return { ...state, pause: whyFor('paused') };
+      return withEach(state, effect.changes, (change) => stoppedByUser(change, whyFor('paused'), 'Paused'));
+    case 'Abort': {
+      const next = withEach(state, effect.changes, (change) =>
+        stoppedByUser(change, whyFor('aborted'), 'Aborted'),
+      );
+      return spec.application === undefined ? { ...next, pause: undefined } : next;
     }
     case 'EndPause':
       return withPauseEnded(facts, state, effect.taken);
@@ -46,7 +51,7 @@ function withPauseEnded(facts: SetFacts, state: SetState, taken: Taken): SetStat
     const open = { ...resumed(facts, part), replaces: part.replaces };
     return hasNewerCommit(part.phase) ? retried(open) : open;
   });
-  return { ...next, changes: next.changes.map(afterPause) };
+  return { ...next, changes: next.changes.map(afterPause), pause: undefined };
 }
 
 function withExpedited(

@@ -138,10 +138,28 @@ export function waysBackAfter(
     const version = fleet?.status?.completedVersions?.find((one) =>
       changed.every((before) => isSameContent(before, revisions.get(one)?.releases.get(nameOf(before)))),
     );
-    if (version === undefined) ways.delete(name);
+    if (version === undefined || wasGivenUp(facts, changed, { good, wayBack: ways.get(name) }))
+      ways.delete(name);
     else ways.set(name, version);
   }
   return [...ways];
+}
+
+/**
+ * Whether users have run away from the content that a rollout has just replaced, so that it is no way back: the rollout was its revert, or a
+ * Release is pinned to something else.
+ */
+function wasGivenUp(
+  { revisions, live }: SetFacts,
+  replaced: readonly Release[],
+  { good, wayBack }: { good: SetState['good']; wayBack: string | undefined },
+): boolean {
+  const earlier = revisions.get(wayBack ?? '')?.releases;
+  const names = replaced.map(nameOf);
+  return (
+    names.every((name) => isSameContent(good.get(name), earlier?.get(name))) ||
+    names.some((name) => live.get(name)?.spec.pin !== undefined)
+  );
 }
 
 /** The Releases of an application whose good content changes, as they were. */

@@ -112,3 +112,7 @@ export function isOwnFleet({ spec }: Fleet, { metadata }: ReleaseSet): boolean {
 export function waveDeadlineMs({ pace }: FleetSpec): number {
   return parseDuration(pace?.waveDeadline ?? FLEET_DEFAULTS.waveDeadline) ?? 0;
 }
+
+export function canarySoakMs({ canary }: FleetSpec): number {
+  return parseDuration(canary?.soak ?? FLEET_DEFAULTS.canarySoak) ?? 0;
+}

@@ -19,8 +19,10 @@ export type Command = Omit<FleetActionSpec, 'fleet' | 'reason'>;
 export type Taken = ReadonlyMap<Change, Digests>;
 
 export type Effect =
-  /** `fleet pause`, `fleet abort`. */
-  | { is: 'Stop'; how: 'Paused' | 'Aborted'; changes: ReadonlySet<Change> }
+  /** `fleet pause`. It also keeps later changes from beginning. */
+  | { is: 'Pause'; changes: ReadonlySet<Change> }
+  /** `fleet abort`, for all applications or for one. */
+  | { is: 'Abort'; changes: ReadonlySet<Change> }
   /** `fleet resume` without an application. */
   | { is: 'EndPause'; taken: Taken }
   /** `fleet resume --application`. */
@@ -51,9 +53,9 @@ export function interpretCommand(command: Command, context: CommandContext): Eff
   const { application } = command;
   switch (command.verb) {
     case 'Pause':
-      return { is: 'Stop', how: 'Paused', changes: new Set(state.changes.filter(isUnderWay)) };
+      return { is: 'Pause', changes: new Set(state.changes.filter(isUnderWay)) };
     case 'Abort':
-      return { is: 'Stop', how: 'Aborted', changes: abortedChanges(context) };
+      return { is: 'Abort', changes: abortedChanges(context, application) };
     case 'Resume': {
       const taken = takenFrom(state, application, (change) => resumedPart(change, command, context));
       return { is: application === undefined ? 'EndPause' : 'Retry', taken };
@@ -87,13 +89,18 @@ function isBehindPause(change: Change, version: string | undefined): boolean {
   return isPaused(change) || (change.phase.is === 'Failed' && isInPlan(change, version));
 }
 
-function abortedChanges({ state, fleet, version }: CommandContext): Set<Change> {
+function abortedChanges(
+  { state, fleet, version }: CommandContext,
+  application: string | undefined,
+): Set<Change> {
   const isRolloutOfUser = version === fleet?.status?.hold?.version;
   const isAborted = (change: Change): boolean =>
     isUnderWay(change) ||
     isBehindPause(change, version) ||
     (isRolloutOfUser && change.phase.is === 'Reverting');
-  return new Set(state.changes.filter(isAborted));
+  return new Set(
+    state.changes.filter((change) => isAborted(change) && (application ?? change.name) === change.name),
+  );
 }
 
 function takenFrom(

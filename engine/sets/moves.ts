@@ -29,6 +29,8 @@ export interface Commanded extends Omit<CommandContext, 'now'> {
   read: { for: string; hasAnswer: boolean } | undefined;
   /** The revision of the last expansion. */
   generated: string | undefined;
+  /** Deletions wait for `set approve-prune`. */
+  awaitsPruneApproval: boolean;
   /** Why nothing new may begin: `verify` has refused a source. */
   refusal?: string | undefined;
 }
@@ -56,7 +58,8 @@ export function movesOf(set: Commanded, command: Command, now: Date): Move[] {
       return movesToDigests(set, digestsAfter(set, effect), preferred);
     }
     // A command that stops the rollout or lets it go on is about the Releases that the rollout has yet to change.
-    case 'Stop':
+    case 'Pause':
+    case 'Abort':
     case 'Reopen':
     case 'None':
       return movesOf(set, { ...command, verb: 'Resume' }, now);

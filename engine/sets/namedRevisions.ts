@@ -24,8 +24,14 @@ export function latestRevision(facts: SetFacts): Revision {
 export function goodRevision(facts: SetFacts, { good }: SetState, generated: Revision): Revision {
   const same = storedWith(facts, good) ?? (hasSameContents(good, generated.releases) ? generated : undefined);
   return (
-    same ?? revisionOf(good, originIn(facts.record?.good ?? (good.size === 0 ? generated.version : 'found')))
+    same ?? revisionOf(good, originOfGood(facts) ?? (good.size === 0 ? originIn(generated.version) : 'found'))
   );
+}
+
+/** Known-good content is named after the last commit that has added to it. */
+function originOfGood({ rollout, record }: SetFacts): string | undefined {
+  const version = rollout?.status?.state === 'Completed' ? rollout.spec.version : record?.good;
+  return version === undefined ? undefined : originIn(version);
 }
 
 /** Commands name the latest revision, so it keeps its name if another one gets the same contents. */

@@ -2,6 +2,7 @@
 import { FLEET_HOLD } from '../../api/annotations.ts';
 import type { ReadyReason } from '../../api/conditions.ts';
 import type { Release } from '../../api/release.ts';
+import { awaitsUnpin } from '../revisions/unpin.ts';
 import { signalsLimitMs } from '../signals/timing.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { isFailing, listedStateOf } from '../summary/listedState.ts';
@@ -37,10 +38,11 @@ export function isDown(release: Release | undefined, { spec, now }: Pick<SetFact
 }
 
 /** Whether a Fleet does not write the Release. Only the status says that a paused Cluster suspends it. */
-export function isLeftOut({ metadata, spec, status }: Release): boolean {
+export function isLeftOut(release: Release): boolean {
+  const { metadata, spec, status } = release;
   return (
     spec.suspend === true ||
-    spec.pin !== undefined ||
+    (spec.pin !== undefined && !awaitsUnpin(release)) ||
     metadata.annotations?.[FLEET_HOLD] !== undefined ||
     conditionOf(status?.conditions, 'Ready')?.reason === 'Suspended'
   );
@@ -48,4 +50,9 @@ export function isLeftOut({ metadata, spec, status }: Release): boolean {
 
 export function isOutOfReach({ status }: Release): boolean {
   return conditionOf(status?.conditions, 'Ready')?.reason === 'ClusterUnavailable';
+}
+
+/** Whether all its workloads are scaled to zero. */
+export function isAsleep({ status }: Release): boolean {
+  return status?.inFleet?.pods === 'None';
 }

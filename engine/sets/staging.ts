@@ -1,34 +1,46 @@
 // What a set knows about its staging: which Releases it has, whether it is missing, and whether what it has shown still counts.
 //
 // Example: a change of web-prod alone has begun while web-staging was ready. It is past staging, so a later build for staging does not stop
-// it. If web-staging then goes down with its known-good content, that proof is lost, and the change waits again.
+// it. If web-staging then goes down with its known-good content, that proof is lost, until staging has been ready for a whole soak again.
+import type { Release } from '../../api/release.ts';
 import { isSameContent, nameOf } from './content.ts';
 import { accountFor } from './firstWave.ts';
-import type { SetFacts } from './input.ts';
+import { canarySoakMs, type SetFacts } from './input.ts';
 import { lanesOf, pendingIn, stagingOf } from './lanes.ts';
-import { isDown, isLeftOut, isOutOfReach } from './releaseHealth.ts';
+import { isAsleep, isDown, isLeftOut, isOutOfReach, isReady } from './releaseHealth.ts';
 import { type Change, isOpen, type SetState } from './state.ts';
 
 /** The fields of the state that describe staging, after the latest expansion. */
-export function stagingNow(facts: SetFacts, before: SetState): Pick<SetState, 'staging' | 'ownAccounts'> {
-  const { latest, live, spec } = facts;
-  const { staging } = lanesOf(facts, [...latest.releases.values()]);
-  const had = new Set([
-    ...(before.ownAccounts ?? []),
-    ...[...staging, ...live.values()].map((one) => accountFor(facts, one)),
-  ]);
-  return {
-    staging: staging.map(nameOf),
-    ownAccounts: spec.ownAccounts?.filter((account) => had.has(account)),
-  };
+export function stagingNow(facts: SetFacts, before: SetState): Pick<SetState, 'staging' | 'recovering'> {
+  const staging = lanesOf(facts, [...facts.latest.releases.values()]).staging.map(nameOf);
+  const cameBackAt = new Map(before.recovering?.map(([name, backAt]) => [name, backAt]));
+  const recovering = staging.flatMap((name): NonNullable<SetState['recovering']> => {
+    const release = facts.live.get(name);
+    if (release === undefined || isLeftOut(release)) return [];
+    if (isDown(release, facts) && !isOutOfReach(release)) return [[name]];
+    if (!cameBackAt.has(name)) return [];
+    const backAt = cameBackAt.get(name) ?? (isRunning(release) ? facts.now.getTime() : undefined);
+    if (backAt === undefined) return [[name]];
+    return facts.now.getTime() < backAt + canarySoakMs(facts.spec) ? [[name, backAt]] : [];
+  });
+  return { staging, recovering: recovering.length > 0 ? recovering : undefined };
 }
 
-/** An own account that has had Releases, and has none now. */
-export function missingAccount(facts: SetFacts, { staging = [], ownAccounts }: SetState): string | undefined {
-  const present = new Set(
-    staging.flatMap((name) => facts.latest.releases.get(name) ?? []).map((one) => accountFor(facts, one)),
-  );
-  return ownAccounts?.find((account) => !present.has(account));
+/** A Release without pods is ready too, but shows nothing. */
+function isRunning(release: Release): boolean {
+  return isReady(release) && !isAsleep(release);
+}
+
+/** When the first Release of staging that is recovering has been ready for its soak (ms). */
+export function endOfRecovery({ spec }: SetFacts, { recovering = [] }: SetState): number {
+  return Math.min(...recovering.map(([, backAt = Infinity]) => backAt + canarySoakMs(spec)));
+}
+
+/** An account in `ownAccounts` without a Release: it has left the set, or its name is misspelled. */
+export function missingAccount(facts: SetFacts, { staging = [] }: SetState): string | undefined {
+  const releases = staging.flatMap((name) => facts.latest.releases.get(name) ?? []);
+  const present = new Set(releases.map((release) => accountFor(facts, release)));
+  return facts.spec.ownAccounts?.find((account) => !present.has(account));
 }
 
 /** Whether it is an open change of production alone that a user has sent past staging, or that has begun and still has its proof. */
@@ -38,14 +50,14 @@ export function isPastStaging(facts: SetFacts, state: SetState, change: Change):
   return isLetGo && isOpen(change) && pendingIn(facts, state, change).staging.length === 0;
 }
 
-/** Whether the staging of its application has left the set, or is down with its known-good content. */
+/** Whether the staging of its application is missing, or has been down with its known-good content within its soak. */
 function hasLostProof(facts: SetFacts, state: SetState, change: Change): boolean {
-  const staging = stagingOf(facts, change.name);
+  const staging = stagingOf(facts, change.name).map(nameOf);
   if (staging.length === 0) return missingAccount(facts, state) !== undefined;
-  return staging
-    .flatMap((release) => facts.live.get(nameOf(release)) ?? [])
-    .filter((release) => !isOutOfReach(release) && !isLeftOut(release))
-    .some((release) => isSameContent(release, state.good.get(nameOf(release))) && isDown(release, facts));
+  const recovering = (state.recovering ?? []).map(([name]) => name);
+  return recovering.some(
+    (name) => staging.includes(name) && isSameContent(facts.live.get(name), state.good.get(name)),
+  );
 }
 
 /** The names of the Releases that fail the gate. It also lists one that only starts as not healthy, but that one has not interrupted a soak. */

@@ -23,8 +23,10 @@ export interface SetState {
   removed: string[];
   /** The generated Releases in staging. */
   staging?: string[] | undefined;
-  /** The own accounts in which the set has had a Release. One that has none now is missing. */
-  ownAccounts?: string[] | undefined;
+  /** Those of them that were down, and have not been ready for a soak since; each with the time at which it came back (ms). */
+  recovering?: [name: string, backAt?: number][] | undefined;
+  /** Who has paused the set between two rollouts, and why. A pause during a rollout is in the changes that it has stopped. */
+  pause?: string | undefined;
   /** The UIDs of the FleetActions that the state has taken in. */
   seen: string[];
   /** The Releases that the source has taken back to their known-good content, and that do not have it yet. */
@@ -51,6 +53,8 @@ export interface Change {
   wanted: Digests;
   /** When it began (ms). */
   since?: number | undefined;
+  /** When the first of the changes began that commits have replaced by this one, before production had them (ms). */
+  firstSince?: number | undefined;
   /** Times from `SetState.orphans`. Its Releases may take over the objects of the Releases that were removed then. */
   inherits?: number[] | undefined;
   /**
@@ -103,6 +107,8 @@ interface Hold {
   why: string;
   /** Its application has had a commit since. A resume of production then has to name the revision. */
   hasNewer: boolean;
+  /** The last revisions in which its application was as it is now. A resume may name each of them. */
+  sameIn: string[];
   /** A plain `fleet resume` opens it again. */
   isPaused: boolean;
   /** The version of the plan that it was held in, for as long as that is the current plan. */
@@ -166,7 +172,11 @@ export function isRollingOut({ phase }: Change): boolean {
   return phase.is === 'RollingOut';
 }
 
-/** Whether a pause has stopped the change, or keeps it queued. A set is paused while it has such a change. */
+export function isSetPaused({ pause, changes }: SetState): boolean {
+  return pause !== undefined || changes.some(isPaused);
+}
+
+/** Whether a pause has stopped the change, or keeps it queued. */
 export function isPaused({ phase }: Change): boolean {
   return phase.is !== 'RollingOut' && phase.isPaused;
 }

@@ -9,7 +9,8 @@ import { type Group, isChanged, type Tracking } from './edits.ts';
 import { accountFor } from './firstWave.ts';
 import type { SetFacts } from './input.ts';
 import { pendingIn } from './lanes.ts';
-import { isDown, isLeftOut, isOutOfReach, outcomeOf } from './releaseHealth.ts';
+import { isAsleep, isDown, isLeftOut, isOutOfReach, outcomeOf } from './releaseHealth.ts';
+import { isSameChangeAsInStaging } from './sameChange.ts';
 import { failingAtGate } from './staging.ts';
 import { type Change, isHeld, isOpen, notGood } from './state.ts';
 import { failed } from './transitions.ts';
@@ -51,10 +52,8 @@ function failedByCrash({ facts, state }: Tracking, change: Change, releaseName: 
  * The names of the Releases that were not ready when a commit changed their content, and are still not ready. The set
  * stores them in `Change.replaces`, and production waits for them.
  */
-export function releasesReplacedWhileUnready(
-  { facts, state, edits }: Tracking,
-  { generated, earlier }: Group,
-): string[] {
+export function releasesReplacedWhileUnready(tracking: Tracking, { generated, earlier }: Group): string[] {
+  const { facts, state, edits } = tracking;
   if (earlier.some(({ kind }) => kind === 'Install')) return [];
   const replacedEarlier = new Set(earlier.flatMap(({ replaces = [] }) => replaces));
   const canaryAccounts = new Set(earlier.flatMap(({ canary = [] }) => canary));
@@ -68,8 +67,8 @@ export function releasesReplacedWhileUnready(
     if (release === undefined) return false;
     const runsUnverifiedContent = !isSameContent(release, state.good.get(name));
 
-    // The Release is unreachable, suspended or pinned, so its status may hide a crash. Assume one in the canary wave.
-    if (isOutOfReach(release) || isLeftOut(release))
+    // The Release is unreachable, asleep, suspended or pinned, so its status may hide a crash. Assume one in the canary wave.
+    if (isOutOfReach(release) || isAsleep(release) || isLeftOut(release))
       return runsUnverifiedContent && canaryAccounts.has(accountFor(facts, wanted));
 
     // The health of a production Release with known-good content says nothing about the change.
@@ -77,5 +76,8 @@ export function releasesReplacedWhileUnready(
 
     return outcomeOf(release) !== 'ready' || failingGate.has(name);
   };
-  return generated.filter((wanted) => isReplaced(nameOf(wanted)) && isUnready(wanted)).map(nameOf);
+  const names = generated.filter((wanted) => isReplaced(nameOf(wanted)) && isUnready(wanted)).map(nameOf);
+  // If staging is about to test all that production would get, it does not matter how the replaced content would have ended.
+  const isOnlyStaging = names.length > 0 && names.every((name) => staging.has(name));
+  return isOnlyStaging && isSameChangeAsInStaging(tracking, { generated, earlier }) ? [] : names;
 }

@@ -11,9 +11,10 @@
 //   held         open         fleet resume, fleet expedite                            reopened, retried, expedited
 //
 // Example: image 2 of web is queued, planned, and fails in staging. `fleet resume --application web` makes it a retried, Queued change again.
-import type { Change, HeldChange, HeldPhase, OpenPhase } from './state.ts';
+import { type Change, type HeldChange, type HeldPhase, isHeld, type OpenPhase } from './state.ts';
 
 const MAX_WHY = 300;
+const MAX_SAME_IN = 20;
 
 const QUEUED = { is: 'Queued', isPaused: false, isRetried: false, expeditedBy: undefined } as const;
 
@@ -83,7 +84,16 @@ export function reverting(change: Change, why: string): HeldChange {
 
 /** A commit has changed the application of a held change. */
 export function withNewerCommit(change: HeldChange): HeldChange {
-  return { ...change, phase: { ...change.phase, hasNewer: true } };
+  return { ...change, phase: { ...change.phase, hasNewer: true, sameIn: [] } };
+}
+
+/** The latest expansion has this revision. A held change remembers it, so that a commit to another application outdates no resume. */
+export function seenIn(change: Change, version: string): Change {
+  if (!isHeld(change) || change.phase.sameIn.includes(version)) return change;
+  return {
+    ...change,
+    phase: { ...change.phase, sameIn: [...change.phase.sameIn, version].slice(-MAX_SAME_IN) },
+  };
 }
 
 /** The change without its hold and its waits. It goes on in its plan, unless a commit has made that plan and its proof outdated. */
@@ -122,6 +132,7 @@ function holdFor({ phase }: Change, why: string): Omit<HeldPhase, 'is'> {
   return {
     why: why.slice(0, MAX_WHY),
     hasNewer: false,
+    sameIn: [],
     isPaused: phase.is === 'Queued' && phase.isPaused,
     plan: phase.is === 'Queued' ? undefined : phase.plan,
   };

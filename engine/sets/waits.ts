@@ -85,16 +85,16 @@ function verdictFor(context: Context, change: Change): Verdict {
 
 /** @param changed the Releases of staging that the change itself updates. Its first wave judges those. */
 function waitForStaging(
-  { facts, missing, held }: Context,
+  { facts, state, missing, held }: Context,
   change: Change,
   changed: readonly Release[],
 ): Verdict | undefined {
-  const { live, rollout } = facts;
+  const { live } = facts;
   const staging = stagingOf(facts, change.name);
   if (staging.length === 0 && missing !== undefined)
     return {
       is: 'WaitsOutside',
-      why: `the own account ${missing} has left the set: if it is gone for good, remove it from ownAccounts`,
+      why: `the own account ${missing} has left the set, or was never in it: correct its name in ownAccounts, or remove it`,
     };
 
   const active = staging.filter((release) => !isLeftOut(live.get(nameOf(release)) ?? release));
@@ -105,13 +105,14 @@ function waitForStaging(
   const down = unchanged.find((name) => held.has(name) || isDown(live.get(name), facts));
   if (down !== undefined) return { is: 'WaitsOutside', why: `${down} is down or held${ONLY_SKIP}` };
 
-  // An expedited rollout does not look at its first wave again.
-  const isUnwatched =
-    rollout?.status?.mode === 'Expedited' &&
-    isRollingOut(change) &&
-    change.hasPassedCanary === true &&
-    change.hasBegun !== true;
-  const starting = (isUnwatched ? active.map(nameOf) : unchanged).find((name) => !isReady(live.get(name)));
+  const recovering = unchanged.find((name) => state.recovering?.some(([one]) => one === name));
+  if (recovering !== undefined)
+    return {
+      is: 'WaitsOutside',
+      why: `${recovering} was down, and has to stay ready for its soak${ONLY_SKIP}`,
+    };
+
+  const starting = unchanged.find((name) => !isReady(live.get(name)));
   return starting === undefined
     ? undefined
     : { is: 'WaitsInPlan', why: `${starting} is not ready${ONLY_SKIP}` };

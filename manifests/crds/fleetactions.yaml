@@ -127,7 +127,7 @@ spec:
                   maxLength: 128
                 application:
                   type: string
-                  description: "For Resume, Expedite and SetVersion in the Fleet of a ReleaseSet: only this application."
+                  description: "For Abort, Resume, Expedite and SetVersion in the Fleet of a ReleaseSet: only this application."
                   minLength: 1
                   maxLength: 4096
                 wave:

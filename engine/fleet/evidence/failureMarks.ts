@@ -60,9 +60,11 @@ function withoutPass(
   marking: Marking,
 ): FleetWaveMember {
   const { record, member } = update;
-  const { attempt = 1 } = marking.rollout.status ?? {};
+  const { attempt = 1, canary } = marking.rollout.status ?? {};
   const failed =
-    record.failedIn === attempt || !countsFailures(marking) ? record : { ...record, failedIn: attempt };
+    record.failedIn === attempt || !countsFailures(update, marking)
+      ? record
+      : { ...record, failedIn: attempt };
 
   // The member had the version before the rollout came to it. Only fixed limits can judge it, as it has no baseline.
   if (record.state === 'Waiting') {
@@ -70,13 +72,15 @@ function withoutPass(
       return record.kept?.exempt === undefined ? failed : record;
     return record.failedIn === undefined ? record : omit(record, 'failedIn', 'failedSignal');
   }
-  if (record.exempt !== undefined) return record;
+  // The member that has proven the version by recovering is not exempt any more.
+  if (record.exempt !== undefined && member.key !== canary?.provenBy) return record;
   return verdict !== undefined || failsWhileUpdating(update, marking) ? failed : record;
 }
 
-/** Nothing is held against a version that has completed before, nor during a pause or in an expedited rollout. */
-function countsFailures({ rollout: { spec, status } }: Marking): boolean {
-  return status?.state === 'Running' && status.mode !== 'Expedited' && !spec.completedBefore;
+/** Nothing is held against a version that has completed before, nor during a pause. An expedited rollout only watches its canary. */
+function countsFailures({ wave }: LiveUpdate, { rollout: { spec, status }, firstWave }: Marking): boolean {
+  if (status?.state !== 'Running' || spec.completedBefore) return false;
+  return status.mode !== 'Expedited' || (wave === firstWave && status.canary?.provenBy !== undefined);
 }
 
 /** Whether the member has got the version from this rollout, and fails before the gate has a verdict for it. */

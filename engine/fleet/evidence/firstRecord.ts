@@ -47,7 +47,10 @@ export function recordToBegin(
   if (fixedBreach(member, signals) === undefined || member.inSet?.isUnproven === true) return measured;
 
   // The member is unhealthy. It may only be restarting, so it becomes exempt from the gate only if that lasts.
+  // A hotfix and a return to a completed version do not wait for that, since they are what such a member needs.
+  const isUrgent = completedBefore || rollout.status?.mode === 'CanaryFirst';
   const mayBeRestarting =
+    !isUrgent &&
     completed.includes(member.version ?? '') &&
     !needsVersion(update) &&
     !isLongUnhealthy(memory, member, upMs);

@@ -32,7 +32,9 @@ export function isPastDeadline(snapshot: RolloutSnapshot): boolean {
 export function deadlineReason(snapshot: RolloutSnapshot): Reason {
   const away = outageIn(snapshot);
   if (away !== undefined) {
-    const message = `the Cluster of ${away.member.key} does not answer; the rollout resumes by itself when it is back`;
+    const { key, isReachable } = away.member;
+    const what = isReachable ? `${key} has no pods` : `the Cluster of ${key} does not answer`;
+    const message = `${what}; the rollout resumes by itself when it is back`;
     return { ...placeOf(away), signal: OUTAGE, message };
   }
   return snapshot.status.step === 'Waiting' ? whyWaveDidNotBegin(snapshot) : whyWaveDidNotComplete(snapshot);

@@ -1,9 +1,10 @@
 // One tick of an expedited rollout, which updates all members at once, without waves and soaks.
 //
 // Example: `fleet expedite` follows a canary that has passed. The other members are scheduled 200 at a time, whatever their health. Approvals
-// and windows still hold them. The rollout completes when each is ready with the version, or is left behind within the budgets.
+// and windows still hold them, and so does a canary that fails again before the last member has begun. The rollout completes when each member
+// is ready with the version, or is left behind within the budgets.
 import { count } from '../../../api/text.ts';
-import { whyNoProof } from '../evidence/canary.ts';
+import { relapsedCanary, whyNoProof } from '../evidence/canary.ts';
 import { firstLate } from './late.ts';
 import type { RolloutSnapshot } from './snapshot.ts';
 import { isWell, lacks } from '../members/member.ts';
@@ -12,7 +13,17 @@ import { isDue, isLive, type LiveUpdate } from '../members/updates.ts';
 import { endRollout, held, isLeftBehind, type RolloutChange, updating, waitingFor } from './wave.ts';
 
 export function expedite(snapshot: RolloutSnapshot): RolloutChange {
-  const { gate, live, schedule, hold } = snapshot;
+  const { gate, live, schedule, hold, rollout } = snapshot;
+  const relapsed = relapsedCanary(gate, rollout);
+  if (
+    relapsed !== undefined &&
+    hold === undefined &&
+    live.some(({ record }) => isDue(record, schedule.attempt))
+  ) {
+    const message = `${relapsed.member.key} has proven the version, but must pass the gate again; only expedite --skip-canary goes on without it`;
+    return { status: waitingFor(snapshot, 'Gate', message) };
+  }
+
   const updates = hold === undefined ? scheduleAll(gate.updates, schedule) : gate.updates;
   const open = updates
     .filter(isLive)

@@ -74,6 +74,8 @@ export interface OfSet {
   expedited: { version: string; action: string } | undefined;
   /** It changes no Release. */
   isIdle: boolean;
+  /** What is not in order in the set, beyond the members of this rollout. */
+  whyNotReady: () => string | undefined;
   /** Why no member may be written now. */
   waitsFor: string | undefined;
   /** Its source is refused, so it is no use to ask for an approval. */

@@ -88,3 +88,9 @@ test('A database that has the version in a label does not stand in for an applic
   const workloads = [{ ...database, object }, workload('shop:1.1', { replicas: 0 })];
   expect(doubtsAbout(workloads, { version: '1.1', isNamed: true })).toMatchObject({ pods: 'None' });
 });
+
+test('A workload without pods has no old ones, even before its controller has seen its update', () => {
+  const asleep = { ...deployment('web', 'web:2', 0), status: { observedGeneration: 1 } };
+  expect(workloadPodsOf(asleep)?.isUpdated).toBe(true);
+  expect(workloadPodsOf({ ...asleep, kind: 'DaemonSet' })?.isUpdated).toBe(false);
+});

@@ -180,3 +180,19 @@ test('Braces in the patterns of a generator give choices', async () => {
   const { elements } = await survey(sourceOf(FILES), { folders });
   expect(elements.map(({ path }) => path)).toEqual(['app/prod', 'plain']);
 });
+
+test.each([
+  ['a built-in plugin', 'apiVersion: builtin\nkind: PatchTransformer\npath: patch.yaml', true],
+  ['any other plugin', 'apiVersion: example.com/v1\nkind: Own', false],
+  ['the generator for charts', 'apiVersion: builtin\nkind: HelmChartInflationGenerator', false],
+])('Whether the files that %s reads are known', async (_, plugin, isKnown) => {
+  const files = {
+    'README.md': 'text',
+    'app/kustomization.yaml': 'transformers: [plugin.yaml]',
+    'app/plugin.yaml': plugin,
+    'app/patch.yaml': 'a: 1',
+  };
+  const read = ['app/kustomization.yaml', 'app/patch.yaml', 'app/plugin.yaml'];
+  // Without a digest, the commit counts.
+  expect(await readBy(at('app'), files)).toEqual(isKnown ? read : []);
+});

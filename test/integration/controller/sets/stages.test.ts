@@ -40,7 +40,7 @@ async function running(inline: string, { interval = '1s' } = {}) {
 }
 
 test(
-  'An edit of a ConfigMap that crashes staging stops production, long before the deadline',
+  'An edit of a ConfigMap that crashes staging stays there, and its fix reaches production',
   LONG_ONLY,
   async () => {
     const labels = { app: 'web-${env}' };
@@ -55,27 +55,27 @@ test(
 
     await edit('fail');
     await releases.until(({ status }) => status?.crashing?.includes('web-staging') === true, 'staging');
+    expect(await set.generations()).toEqual({ staging: 2, prod: 1 });
     await edit('two');
-    await set.until('RolloutStopped', 'web is stopped: staging has failed');
-    await releases.until(({ status }) => status?.crashing === undefined, 'staging');
-    expect(await set.generations()).toEqual({ staging: 3, prod: 1 });
+    await expect.poll(() => set.generations(), { timeout: 30_000 }).toEqual({ staging: 3, prod: 2 });
+    await set.until('ReleasesReady');
 
-    const resume = (...more: string[]) =>
-      convoy([
-        'fleet',
-        'resume',
-        SET,
-        '--application',
-        'web',
-        '--reason',
-        'a test',
-        '-n',
-        releases.namespace,
-        ...more,
-      ]);
-    const { code, stderr } = await resume();
+    const fleet = (verb: string, ...words: string[]) =>
+      convoy(['fleet', verb, SET, ...words, '--reason', 'a test', '-n', releases.namespace]);
+    await set.edit({ fleet: { canary: { soak: '30m' } } });
+    await edit('three');
+    await set.until('Progressing', 'prod');
+    await expect.poll(async () => (await set.generations())['staging']).toBe(4);
+    expect((await fleet('abort', '--application', 'web')).code).toBe(0);
+    await set.edit({ fleet: { canary: { soak: '1s' } } });
+    await edit('four');
+    await set.until('RolloutStopped', 'there is a newer commit');
+    const { stdout } = await fleet('resume', '--application', 'web');
+    expect(stdout).toContain('Still held');
+    const { code, stderr } = await fleet('resume', '--application', 'web');
     expect([code, stderr]).toEqual([1, expect.stringContaining('- prod: ')]);
-    expect((await resume('--version', /--version (\S+)/.exec(stderr)?.[1] ?? '')).code).toBe(0);
+    const version = /--version (\S+)/.exec(stderr)?.[1] ?? '';
+    expect((await fleet('resume', '--application', 'web', '--version', version)).code).toBe(0);
     await set.until('ReleasesReady');
   },
 );
@@ -95,7 +95,7 @@ test('A hook that cannot pull its image does not keep its fix out of staging', L
   await edit('fail');
   await releases.until(({ status }) => status?.crashing?.includes('Job') === true, 'staging');
   await edit('two');
-  await set.until('RolloutStopped', 'web is stopped: staging has failed');
+  await expect.poll(() => releases.dataOf('web-prod'), { timeout: 30_000 }).toEqual({ mode: 'two' });
 });
 
 test('In a terminal, expedite asks before it skips staging', async () => {

@@ -25,10 +25,7 @@ async function upgraded(ofEu: object, ofUs: object) {
     { ...change, wanted: wantedBy('web.eu'), ...ofEu },
     { ...change, state: 'Stopped', wanted: wantedBy('web.us'), held: wantedBy('web.us'), ...ofUs },
   ];
-  world.record = migratedRecord(
-    { ...omit(world.record, 'staging', 'ownAccounts'), changes: changes as StoredChange[] },
-    '',
-  );
+  world.record = migratedRecord({ ...omit(world.record, 'staging'), changes: changes as StoredChange[] }, '');
   const writes: string[] = [];
   world.watcher.onWrite = (_, { metadata }) => writes.push(metadata.name);
   world.run(HOUR);

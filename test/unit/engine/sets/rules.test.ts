@@ -168,12 +168,12 @@ test('A new set needs no approval, but each application has to be ready in its f
   expect([set.has('web'), set.has('db'), set.has('cache')]).toEqual(['bad - -', '1 1 1', '1 - -']);
 });
 
-test('A new cluster waits for a change that is under way', async () => {
+test('A new cluster gets the proven content while a change is under way', async () => {
   const set = await AddOns.running(WITH_APPROVAL);
   await set.push({ web: '2' });
   set.clusters.push('asia');
   await set.push({});
-  expect([set.has('web'), set.has('db')]).toEqual(['2 1 1 -', '1 1 1 1']);
+  expect([set.has('web'), set.has('db')]).toEqual(['2 1 1 1', '1 1 1 1']);
   set.act('Approve');
   expect(set.has('web')).toBe('2 2 2 2');
 });
