@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import type { FleetRollout } from '../../../../api/fleet/rollout.ts';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { KubeObject } from '../../../../api/object.ts';
@@ -7,6 +7,7 @@ import { Fleets } from './fixture.ts';
 
 const releases = useReleases();
 const fleet = new Fleets(releases);
+afterEach(() => fleet.stop());
 
 test(
   'A Deployment that crashes after its update pauses the rollout, long before its progress deadline',
@@ -22,7 +23,6 @@ test(
       metadata: { name: 'own', labels },
       spec: { selector: { matchLabels: labels }, template },
     });
-    onTestFinished(() => fleet.stop());
     await fleet.declare(
       { apiVersion: 'apps/v1', kind: 'Deployment', container: 'main' },
       { pace: { waveDeadline: '30m' } },
