@@ -67,6 +67,14 @@ export const REFUSED: readonly RefusedCase[] = [
     message: 'with wait: false, no render fails: remove wait or deadline',
   },
   {
+    name: 'a signal of a Release without a limit',
+    object: release({
+      healthAssessment: { signals: [{ name: 'up', prometheus: { server: 'main', query: 'up' } }] },
+    }),
+    path: 'spec.healthAssessment.signals[0]',
+    message: 'set at least one of min and max',
+  },
+  {
     name: 'SOPS without keys',
     object: release({ content: { decryption: { sops: {} } } }),
     path: 'spec.content.decryption.sops',

@@ -51,6 +51,7 @@ describe('The generated files', () => {
       'manifests/crds/fleetwaves.yaml',
       'manifests/crds/fleetactions.yaml',
       'manifests/crds/releasesets.yaml',
+      'manifests/crds/releasepolicies.yaml',
       'docs/reference/api.md',
       'docs/reference/commands.md',
       'docs/reference/health-rules.md',

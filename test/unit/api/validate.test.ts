@@ -129,13 +129,13 @@ describe('validate', () => {
       'a misspelled kind',
       { ...release({}), kind: 'Relase' },
       'kind',
-      'must be one of Release, Cluster, ReleaseInventory, GlobalHealthRuleSet, Fleet, FleetRollout, FleetWave, FleetAction, ReleaseSet; did you mean Release?',
+      'must be one of Release, Cluster, ReleaseInventory, GlobalHealthRuleSet, Fleet, FleetRollout, FleetWave, FleetAction, ReleaseSet, ReleasePolicy; did you mean Release?',
     ],
     [
       'a kind that is the name of a JavaScript property',
       { ...release({}), kind: 'constructor' },
       'kind',
-      'must be one of Release, Cluster, ReleaseInventory, GlobalHealthRuleSet, Fleet, FleetRollout, FleetWave, FleetAction, ReleaseSet',
+      'must be one of Release, Cluster, ReleaseInventory, GlobalHealthRuleSet, Fleet, FleetRollout, FleetWave, FleetAction, ReleaseSet, ReleasePolicy',
     ],
     [
       'a different API group',

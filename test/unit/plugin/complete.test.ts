@@ -56,6 +56,7 @@ describe('completion', () => {
   it('offers all nouns and single-word commands at the beginning', async () => {
     const single = [
       'apply',
+      'freeze',
       'rollback',
       'delete',
       'render',

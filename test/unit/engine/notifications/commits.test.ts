@@ -105,7 +105,10 @@ test.for([
   const known = releaseAt(`a 1 ${reason}`);
   const release = { ...known, status: { ...known.status, commits: [...commitsOfRelease(known, [])] } };
   release.spec.notifications = [{ format: 'GitHub', secretRef: { name: 'a' } }];
-  const services = { now: () => new Date(), lease: 'a' } as Parameters<typeof describeUnexpected>[0];
+  const notifier = { hasPolicyReceivers: () => false };
+  const services = { now: () => new Date(), lease: 'a', notifier } as unknown as Parameters<
+    typeof describeUnexpected
+  >[0];
   expect({
     ...release.status,
     ...describeUnexpected(services, release, new Error('a')).statusOf?.(release, 'a'),

@@ -174,6 +174,9 @@ test('A new cluster gets the proven content while a change is under way', async 
   set.clusters.push('asia');
   await set.push({});
   expect([set.has('web'), set.has('db')]).toEqual(['2 1 1 1', '1 1 1 1']);
+  // The approval is for the Releases of its rollout, so the new cluster gets one of its own.
+  set.act('Approve');
+  expect(set.has('web')).toBe('2 2 2 1');
   set.act('Approve');
   expect(set.has('web')).toBe('2 2 2 2');
 });
