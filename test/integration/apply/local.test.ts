@@ -54,7 +54,7 @@ test('Bad input changes nothing, not even the CRDs, and the message says what to
 
 test('A folder is rolled out, a broken version is taken back, and delete leaves nothing', async () => {
   const good = await version(1);
-  expect(await ends(0, apply('-f', good))).toMatch(/Installed 9 CRDs[^]*is ready: 2 objects in 2 waves/);
+  expect(await ends(0, apply('-f', good))).toMatch(/Installed 10 CRDs[^]*is ready: 2 objects in 2 waves/);
   const before = await objects();
   expect(Object.values(before).flatMap(({ metadata }) => metadata['finalizers'] ?? [])).toEqual([]);
   expect(await ends(0, apply('-f', good))).not.toContain('Installed');

@@ -76,6 +76,7 @@ test('Other Releases are listed for a prune, and not for an install', async () =
       ({ verb, objectRef, requestURI }) =>
         ['list', 'watch'].includes(verb) &&
         objectRef?.resource.startsWith('release') === true &&
+        objectRef.resource !== 'releasepolicies' &&
         !/Selector=|limit=20\b/.test(requestURI),
     );
   expect(await listsAll(maps({ a: '1' }))).toBe(false);
