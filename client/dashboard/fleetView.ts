@@ -17,6 +17,7 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { type Mark, versionMark } from './marks.ts';
 import { isOfReleases } from './membership.ts';
 import { defined } from '../../engine/objects/value.ts';
+import { versionChange } from '../../engine/fleet/state/versionName.ts';
 
 /** Members and actions that are sent at first. */
 const SHOWN = 50;
@@ -67,7 +68,8 @@ export function fleetView(
     row: isGreenInVain ? { ...row, state: 'Degraded', summary: 'Some members are not healthy.' } : row,
     ...(releaseSet !== undefined && { set: releaseSet }),
     generation: generationOf(state),
-    change: rollout === undefined ? '' : changeText(rollout.spec.sourceVersion, rollout.spec.version),
+    change:
+      rollout === undefined ? '' : versionChange(fleet, rollout.spec.sourceVersion, rollout.spec.version),
     version: fleet.status?.version ?? '',
     updated,
     total,
@@ -85,8 +87,8 @@ export function fleetView(
     members: standings.first(found, SHOWN),
     moreMembers: Math.max(0, found.length - SHOWN),
     versions,
-    actions: actions.slice(0, SHOWN).map(actionLine),
-    rollouts: rollouts.toReversed().map(rolloutLine),
+    actions: actions.slice(0, SHOWN).map((action) => actionLine(fleet, action)),
+    rollouts: rollouts.toReversed().map((one) => rolloutLine(fleet, one)),
     offers: releaseSet === undefined ? fleetOffers(fleet, rollout, rollouts) : rolloutOffers(fleet, rollout),
     ...(lacks === undefined ? {} : { lacks }),
   };
@@ -103,10 +105,6 @@ export function waitIn(rollout: FleetRollout | undefined): Pick<FleetPage, 'wait
 export function generationOf({ fleet, rollout }: Pick<FleetState, 'fleet' | 'rollout'>): string {
   const { state, attempt, mode } = rollout?.status ?? {};
   return [fleet.metadata.generation, rollout?.metadata.name, state, attempt, mode].join(' ');
-}
-
-function changeText(from: string | undefined, to = ''): string {
-  return from === undefined || from === to ? to : `${from} → ${to}`;
 }
 
 /** The version of the Fleet comes first, even if no member runs it yet. */
@@ -143,7 +141,10 @@ function waveLine(
   return { number, name, state, marks, members, converged, failing: fails, soaked: soaked(wave, status) };
 }
 
-function actionLine({ metadata, spec, status = {} }: FleetAction): FleetActionLine {
+function actionLine(
+  fleet: FleetState['fleet'],
+  { metadata, spec, status = {} }: FleetAction,
+): FleetActionLine {
   const { result, message = '', sourceVersion, targetVersion } = status;
   return {
     id: metadata.name,
@@ -151,17 +152,17 @@ function actionLine({ metadata, spec, status = {} }: FleetAction): FleetActionLi
     verb: verbText(spec),
     actor: printable(spec.actor ?? 'not known'),
     reason: printable(spec.reason),
-    change: changeText(sourceVersion, targetVersion),
+    change: versionChange(fleet, sourceVersion, targetVersion),
     outcome: printable(result === undefined ? 'waits for the controller' : message || result),
     isRefused: result === 'Refused',
   };
 }
 
-function rolloutLine({ metadata, spec, status = {} }: FleetRollout): RolloutLine {
+function rolloutLine(fleet: FleetState['fleet'], { metadata, spec, status = {} }: FleetRollout): RolloutLine {
   const { state = 'Running', startedAt, conditions } = status;
   return {
     name: metadata.name,
-    change: changeText(spec.sourceVersion, spec.version),
+    change: versionChange(fleet, spec.sourceVersion, spec.version),
     state,
     ...(startedAt === undefined ? {} : { startedAt }),
     message: printable(conditions?.[0]?.message ?? ''),

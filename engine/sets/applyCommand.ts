@@ -9,6 +9,7 @@ import type { SetFacts } from './input.ts';
 import { type Effect, interpretCommand, type Taken } from './interpretCommand.ts';
 import { type Change, isInPlan, isRetried, namesIn, type SetState } from './state.ts';
 import { afterPause, expedited, hasNewerCommit, reopened, retried, stoppedByUser } from './transitions.ts';
+import { originIn } from '../revisions/revision.ts';
 
 export function applyCommand(facts: SetFacts, state: SetState, action: FleetAction): SetState {
   const { metadata, spec, status } = action;
@@ -38,7 +39,7 @@ export function applyCommand(facts: SetFacts, state: SetState, action: FleetActi
     case 'Expedite':
       return wasForRolloutOfUser ? state : withExpedited(facts, state, { effect, action, version });
     case 'GoBack':
-      return goBack(facts, state, { ...effect, why: whyFor(`set to ${effect.version}`) });
+      return goBack(facts, state, { ...effect, why: whyFor(`set to ${originIn(effect.version)}`) });
     case 'Reopen':
       return withEach(state, effect.changes, (change) => resumed(facts, change));
     case 'None':

@@ -114,11 +114,14 @@ function moveOf({ live }: Commanded, next: Release, version: string): Move | und
   if (release === undefined)
     return { release: name, text: `is created at ${pinsOf(next) ?? originIn(version)}` };
   if (isSameContent(release, next)) return undefined;
-  const hasSamePins = pinsOf(release) === pinsOf(next);
-  const from = (hasSamePins ? revisionNameOf(release) : pinsOf(release)) ?? 'its own source';
-  const to = (hasSamePins ? undefined : pinsOf(next)) ?? version;
+  const revision = revisionNameOf(release) ?? 'its own source';
+  const [from, to] =
+    pinsOf(release) === pinsOf(next)
+      ? [originIn(revision), originIn(version)]
+      : [pinsOf(release) ?? 'its own source', pinsOf(next) ?? originIn(version)];
+  const text = from === to ? `gets other settings at ${to}` : `${from} → ${to}`;
   const note = isLeftOut(release) ? ', when it is no longer pinned or suspended' : '';
-  return { release: name, text: `${from} → ${to}${note}` };
+  return { release: name, text: `${text}${note}` };
 }
 
 /** The commits, versions or digests at which a set has pinned its sources. If they stay, only the revisions tell two contents apart. */

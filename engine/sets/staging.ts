@@ -14,15 +14,20 @@ import { type Change, isOpen, type SetState } from './state.ts';
 export function stagingNow(facts: SetFacts, before: SetState): Pick<SetState, 'staging' | 'recovering'> {
   const staging = lanesOf(facts, [...facts.latest.releases.values()]).staging.map(nameOf);
   const cameBackAt = new Map(before.recovering?.map(([name, backAt]) => [name, backAt]));
-  const recovering = staging.flatMap((name): NonNullable<SetState['recovering']> => {
-    const release = facts.live.get(name);
-    if (release === undefined || isLeftOut(release)) return [];
-    if (isDown(release, facts) && !isOutOfReach(release)) return [[name]];
-    if (!cameBackAt.has(name)) return [];
-    const backAt = cameBackAt.get(name) ?? (isRunning(release) ? facts.now.getTime() : undefined);
-    if (backAt === undefined) return [[name]];
-    return facts.now.getTime() < backAt + canarySoakMs(facts.spec) ? [[name, backAt]] : [];
-  });
+  // A staging that leaves the set for a moment, or is deleted, must not come back without its past.
+  const former = lanesOf(facts, facts.orphans).staging.map(nameOf);
+  const recovering = [...new Set([...staging, ...former, ...cameBackAt.keys()])].flatMap(
+    (name): NonNullable<SetState['recovering']> => {
+      const release = facts.live.get(name);
+      if (release !== undefined && isLeftOut(release)) return [];
+      if (release !== undefined && isDown(release, facts) && !isOutOfReach(release)) return [[name]];
+      if (!cameBackAt.has(name)) return [];
+      const isOver = release === undefined || isRunning(release);
+      const backAt = cameBackAt.get(name) ?? (isOver ? facts.now.getTime() : undefined);
+      if (backAt === undefined) return [[name]];
+      return facts.now.getTime() < backAt + canarySoakMs(facts.spec) ? [[name, backAt]] : [];
+    },
+  );
   return { staging, recovering: recovering.length > 0 ? recovering : undefined };
 }
 

@@ -2,7 +2,9 @@
 //
 // Example: a commit changes only the overlay of web-prod, so its rollout has no staging in it. While web-staging is down, the change waits
 // outside of the plan, and `set status` says why. If web-staging only restarts, the change keeps its place in the plan.
+import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
+import { attemptId } from '../fleet/members/updates.ts';
 import { isSameContent, nameOf } from './content.ts';
 import type { SetFacts } from './input.ts';
 import { pendingIn, stagingOf } from './lanes.ts';
@@ -73,14 +75,20 @@ function verdictFor(context: Context, change: Change): Verdict {
     };
   if (change.skipsCanary === true || isPastStaging(facts, state, change)) return { is: 'Free' };
 
-  const hasReachedProduction = pending.production.some((release) =>
-    isSameContent(release, facts.live.get(nameOf(release))),
-  );
+  const hasReachedProduction = pending.production.some((release) => hasGotFromRollout(facts, release));
   return (
     waitForStaging(context, change, pending.staging) ?? {
       is: isRollingOut(change) && hasReachedProduction ? 'Begun' : 'Free',
     }
   );
+}
+
+/** A Release that has its content from an earlier commit does not count, since staging may have changed since then. */
+function hasGotFromRollout({ live, rollout }: SetFacts, wanted: Release): boolean {
+  const release = live.get(nameOf(wanted));
+  if (rollout === undefined || !isSameContent(wanted, release)) return false;
+  const attempt = attemptId(rollout.metadata.name, rollout.status?.attempt ?? 1);
+  return release?.metadata.annotations?.[FLEET_ATTEMPT] === attempt;
 }
 
 /** @param changed the Releases of staging that the change itself updates. Its first wave judges those. */
@@ -106,16 +114,21 @@ function waitForStaging(
   if (down !== undefined) return { is: 'WaitsOutside', why: `${down} is down or held${ONLY_SKIP}` };
 
   const recovering = unchanged.find((name) => state.recovering?.some(([one]) => one === name));
-  if (recovering !== undefined)
-    return {
-      is: 'WaitsOutside',
-      why: `${recovering} was down, and has to stay ready for its soak${ONLY_SKIP}`,
-    };
+  if (recovering !== undefined) return { is: 'WaitsOutside', why: mustSoak(recovering) };
+
+  // The first wave is over, so no soak of the rollout would follow a crash since then.
+  const proven = change.hasPassedCanary === true ? changed.map(nameOf) : [];
+  const relapsed = state.recovering?.find(([name, backAt]) => backAt !== undefined && proven.includes(name));
+  if (relapsed !== undefined) return { is: 'WaitsInPlan', why: mustSoak(relapsed[0]) };
 
   const starting = unchanged.find((name) => !isReady(live.get(name)));
   return starting === undefined
     ? undefined
     : { is: 'WaitsInPlan', why: `${starting} is not ready${ONLY_SKIP}` };
+}
+
+function mustSoak(staging: string): string {
+  return `${staging} was down, and has to stay ready for its soak${ONLY_SKIP}`;
 }
 
 function missingConfigMap({ latest }: SetFacts, change: Change): string | undefined {

@@ -32,6 +32,8 @@ interface Reasons {
   returning: ReadonlySet<string>;
   /** They are in the first wave of an install. */
   installing: ReadonlySet<string>;
+  /** A closed window lets an install create its Releases, but not change them. */
+  isClosed: boolean;
   /** The Fleet is taking Releases back itself, wave by wave, so the set must not overtake it. */
   isFleetGoingBack: boolean;
 }
@@ -39,9 +41,11 @@ interface Reasons {
 export function directWrites(facts: SetFacts, state: SetState, revisions: NewRevisions): Release[] {
   const { fleet, rollout, latest, live } = facts;
   const installs = state.changes.filter((change) => change.kind === 'Install' && isOpen(change));
+  const isClosed = closureFor(facts, state) !== undefined;
   const reasons = {
     reverting: revertingReleases(state.changes),
-    returning: new Set(closureFor(facts, state) === undefined ? state.returning : state.bypassing),
+    returning: new Set(isClosed ? state.bypassing : state.returning),
+    isClosed,
     installing: new Set(installs.flatMap((change) => installedFirst(facts, change).map(nameOf))),
     isFleetGoingBack:
       fleet?.status?.hold !== undefined && (rollout?.status?.state === undefined || isActive(rollout)),
@@ -90,17 +94,18 @@ function contentForLive(
   if (canGetGood && reasons.reverting.has(name) && !reasons.isFleetGoingBack) return good;
   if (facts.isFrozen === true || wanted === undefined) return 'Keep';
   if (canGetGood && reasons.returning.has(name) && !reasons.isFleetGoingBack) return good;
-  if (reasons.installing.has(name) && canGet(wanted)) return wanted;
+  if (reasons.installing.has(name) && canGet(wanted) && !reasons.isClosed) return wanted;
   const isJustAdopted = digestOf(release) === undefined;
   return canGetGood && isJustAdopted ? good : 'UndoEdits';
 }
 
-/** The closed window that keeps Releases from returning to their known-good content. */
+/** The closed window that keeps Releases from returning to their known-good content, or from the next commit of their install. */
 export function closureFor(
   { spec, now }: SetFacts,
-  { returning = [] }: Pick<SetState, 'returning'>,
+  { returning = [], changes }: Pick<SetState, 'returning' | 'changes'>,
 ): ReturnType<typeof closureAt> {
-  return returning.length === 0 ? undefined : closureAt(spec.windows, now.getTime());
+  const mayWait = returning.length > 0 || changes.some(({ kind }) => kind === 'Install');
+  return mayWait ? closureAt(spec.windows, now.getTime()) : undefined;
 }
 
 /** The Release with a content, under the name of a revision that has it. In manual mode, it needs a request, as from the Fleet. */

@@ -12,6 +12,7 @@ import { type Wave, number, isBegun, waveState, soaked } from '../../client/line
 import { mixedWarnings } from '../../engine/fleet/warnings.ts';
 import { endText } from '../../client/text/wait.ts';
 import { listedStateOfFleet } from '../../engine/summary/listedStateOfFleet.ts';
+import { versionChange, versionName } from '../../engine/fleet/state/versionName.ts';
 
 /** The page of `fleet status`: what the Fleet does, and how far each wave is. */
 export function fleetPage(state: FleetState, page: Page): string[] {
@@ -42,22 +43,23 @@ function verdict(
   now: Date,
 ): { tone: 'good' | 'bad' | 'warn' | 'plain'; text: string } {
   const { spec, status = {} } = rollout;
+  const version = versionName(fleet, spec.version);
   const { state, pause, waiting, wave = 0 } = status;
   const { total = 0, updated = total, ready = total, skipped = 0 } = fleet.status?.members ?? {};
   if (listedStateOfFleet(fleet, rollout).state === 'Degraded' && updated === total)
     return {
       tone: 'warn',
-      text: `runs ${spec.version}, and ${total - skipped - ready} of ${total} members are not ready`,
+      text: `runs ${version}, and ${total - skipped - ready} of ${total} members are not ready`,
     };
   if (state === 'Completed')
     return updated < total
       ? {
           tone: 'warn',
-          text: `has completed ${spec.version}, which ${total - updated} of ${total} members do not run`,
+          text: `has completed ${version}, which ${total - updated} of ${total} members do not run`,
         }
-      : { tone: 'good', text: `runs ${spec.version}` };
+      : { tone: 'good', text: `runs ${version}` };
   if (state === 'Paused') return { tone: 'bad', text: `is paused: ${pause?.message ?? ''}` };
-  if (state === 'Aborted') return { tone: 'warn', text: `has stopped on the way to ${spec.version}` };
+  if (state === 'Aborted') return { tone: 'warn', text: `has stopped on the way to ${version}` };
   return {
     tone: 'plain',
     text: `is updating wave ${wave}: ${waiting?.message ?? 'the wave begins'}${endText(waiting, now)}`,
@@ -91,16 +93,15 @@ function canaryText({ canary }: FleetRolloutStatus): string | undefined {
 function details(state: FleetState, { metadata, spec, status = {} }: FleetRollout, page: Page): string[] {
   const { fleet } = state;
   const behind = leftBehind(state);
-  const { sourceVersion, version } = spec;
-  const change =
-    sourceVersion === undefined || sourceVersion === version ? version : `${sourceVersion} → ${version}`;
+  const change = versionChange(fleet, spec.sourceVersion, spec.version);
   const { updated = 0, total = 0 } = fleet.status?.members ?? {};
   const rollout = `(${metadata.name}, attempt ${status.attempt ?? 1})`;
   const only = spec.joining === true ? '; this rollout is for those that joined or returned' : '';
   const { hold, manual = [], members } = fleet.status ?? {};
   const out = leftOutText(fleet.status ?? {});
   const held =
-    hold && `the spec declares ${hold.declared}, which is not rolled out until it changes or \`clear-hold\``;
+    hold &&
+    `the spec declares ${versionName(fleet, hold.declared)}, which is not rolled out until it changes or \`clear-hold\``;
   return [
     ...field(
       page,

@@ -8,6 +8,7 @@ import { count, shellWord } from '../../api/text.ts';
 import { isLater } from '../../engine/fleet/state/versions.ts';
 import { storeKey } from '../../api/object.ts';
 import { isOutage } from '../../engine/fleet/state/outage.ts';
+import { versionName } from '../../engine/fleet/state/versionName.ts';
 
 export function ending(
   subject: string,
@@ -29,13 +30,18 @@ export function ending(
       ...headline(
         page,
         subject,
-        ` has completed ${spec.version}, but ${count(down, 'member')} ${down === 1 ? 'is' : 'are'} not ready`,
+        ` has completed ${versionName(state.fleet, spec.version)}, but ${count(down, 'member')} ${down === 1 ? 'is' : 'are'} not ready`,
         'bad',
       ),
       ...paragraph(page, fleetCondition(state.fleet, 'Converged')?.message ?? '', ''),
     ];
   if (hold !== undefined && !isAhead(hold))
-    return headline(page, subject, ` is held at ${hold.version}: ${hold.declared} is not rolled out`, 'warn');
+    return headline(
+      page,
+      subject,
+      ` is held at ${versionName(state.fleet, hold.version)}: ${versionName(state.fleet, hold.declared)} is not rolled out`,
+      'warn',
+    );
   const isClear = status?.state === 'Completed' && leftBehind(state) === '';
   return headline(
     page,

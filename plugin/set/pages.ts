@@ -12,6 +12,7 @@ import { readyOf } from '../../client/state/setReady.ts';
 import { culpritsOf, stateOfSet } from '../../client/state/states.ts';
 import { STATES } from '../../engine/summary/listedState.ts';
 import type { PullRequestRow } from '../../api/pullRequests.ts';
+import { originIn } from '../../engine/revisions/revision.ts';
 
 /** More columns than this do not fit a terminal. */
 const MAX_COLUMNS = 8;
@@ -27,7 +28,7 @@ export const setTable = listTable<ReleaseSet>((wide, now) => {
       header: 'REASON',
       cell: (set) => ({ text: readyOf(set).reason, tone: readyOf(set).isReady ? 'good' : 'warn' }),
     },
-    { header: 'REVISION', cell: ({ status }) => status?.revision ?? '-', shrinkTo: 8, dropAt: 1 },
+    { header: 'REVISION', cell: ({ status }) => originIn(status?.revision ?? '-'), shrinkTo: 8, dropAt: 1 },
     { header: 'AGE', cell: ({ metadata }) => ageOf(metadata.creationTimestamp, now) },
   ];
   const message: Column<ReleaseSet> = {
@@ -113,7 +114,7 @@ export function setPage(state: SetState, page: Page): string[] {
   return joinSections([
     verdict(state, page, 'status'),
     [
-      ...field(page, 'Revision', revision),
+      ...field(page, 'Revision', originIn(revision)),
       ...field(
         page,
         'Rollout',

@@ -317,6 +317,7 @@ class Week {
       case 'release':
         stage.poll(this.#head, this.#now);
         stage.suspend(false);
+        if (stage.isPinned) windows.unpinned(this.#branch);
         stage.pin(undefined);
         break;
       case 'restart':

@@ -31,6 +31,8 @@ export class WindowJudge {
   readonly #knows: Knowledge;
   /** Each ends when a version starts. */
   readonly #bypassed = new Set<Version>();
+  /** After an unpin, no commit starts that a force push had removed by then (docs/reference/promotion.md, "The rules"). */
+  #removedAtUnpin = new Set<string>();
   #begun: Begun | undefined;
   #wanted: Version | undefined;
   #wasWaiting = false;
@@ -55,6 +57,11 @@ export class WindowJudge {
     if (this.#begun !== undefined) this.#begun.isOwed = false;
   }
 
+  unpinned(branch: readonly Commit[]): void {
+    const onBranch = new Set(branch.map(({ revision }) => revision));
+    this.#removedAtUnpin = new Set(this.#knows.commits.keys()).difference(onBranch);
+  }
+
   rendered(version: Version): void {
     this.#wanted = version;
   }
@@ -69,6 +76,7 @@ export class WindowJudge {
     else if (this.#begun.wasOpen && !this.#isOpen(now)) this.#knows.reached('a window closes during a hook');
     this.#begun = undefined;
     this.#bypassed.clear();
+    this.#removedAtUnpin.clear();
   }
 
   /** Call it at each tick of a running controller, whether or not that has reconciled the stage. */
@@ -107,7 +115,7 @@ export class WindowJudge {
     const { name, earlier, head, isManual, runs } = this.#stage;
     this.#knows.reached('a window opens for a waiting version');
     if (isManual || this.#bypassed.has(version)) return;
-    const [newest, second] = earlier.length === 0 ? [head?.version] : this.#promotable();
+    const [newest, second] = earlier.length === 0 ? [head?.version] : this.#promotable(this.#removedAtUnpin);
     if (version !== newest)
       throw new Violation(
         'stale',
@@ -118,14 +126,14 @@ export class WindowJudge {
   }
 
   /** The versions of the revisions that count in all earlier stages, newest first. */
-  #promotable(): Version[] {
+  #promotable(except: ReadonlySet<string> = new Set()): Version[] {
     const [first = [], ...others] = this.#stage.earlier.map(({ release }) =>
       (release.status?.revisions ?? []).flatMap(({ revision, state }) =>
         state === 'Passed' ? revision : [],
       ),
     );
     return first
-      .filter((revision) => others.every((passed) => passed.includes(revision)))
+      .filter((revision) => !except.has(revision) && others.every((passed) => passed.includes(revision)))
       .flatMap((revision) => this.#knows.commits.get(revision)?.version ?? []);
   }
 

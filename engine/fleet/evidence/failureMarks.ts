@@ -37,10 +37,14 @@ export function markedRecord(
 }
 
 function afterPass({ record, wave }: LiveUpdate, marking: Marking): FleetWaveMember {
-  const { failedIn, failedSignal, ...cleared } = record;
-  if (record.passed !== true) return { ...cleared, passed: true };
-  if (failedIn === undefined) return failedSignal === undefined ? withoutOldLapse(record, marking) : cleared;
-  if (wave !== marking.firstWave) return cleared;
+  const { passed, failedIn, failedSignal } = record;
+  // This is the case of nearly each member in each tick, so it copies nothing.
+  if (passed === true && failedIn === undefined && failedSignal === undefined)
+    return withoutOldLapse(record, marking);
+
+  const cleared = omit(record, 'failedIn', 'failedSignal');
+  if (passed !== true) return { ...cleared, passed: true };
+  if (failedIn === undefined || wave !== marking.firstWave) return cleared;
   // A canary that keeps crashing passes between its crashes.
   const lapse = { attempt: failedIn, wave: marking.rollout.status?.wave ?? 0, clock: marking.clock.now };
   return { ...cleared, lapse };

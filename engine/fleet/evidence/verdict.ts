@@ -76,7 +76,8 @@ function verdictBy(
   const baseline = record.idle === undefined ? record.baseline : withTypical(record, typical());
   const before = reportBefore ?? (passed === true ? report : undefined);
   const drift = control && driftOf(control, record, gating);
-  const verdict = judge(member, { ...gating, baseline, before, counted: grown?.from, drift });
+  const { signals, freshFromMs } = gating;
+  const verdict = judge(member, { signals, freshFromMs, baseline, before, counted: grown?.from, drift });
   // A bad version can drive the users away, which is no recovery.
   const isDeserted = failedIn === (status?.attempt ?? 1) && member.idle.has(failedSignal);
   return verdict.is === 'passing' && isDeserted

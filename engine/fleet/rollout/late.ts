@@ -7,13 +7,15 @@ import { isCandidate } from '../evidence/schedule.ts';
 import { lacks } from '../members/member.ts';
 import { isUnhealthy } from '../evidence/memory.ts';
 import { isDue, type LiveUpdate } from '../members/updates.ts';
+import { versionName } from '../state/versionName.ts';
 
 const MAX_LATE = 5;
 
 /** Why the rollout waits for a member, as the end of a sentence that begins with its name. */
-export function whyLate(late: LiveUpdate, { rollout, schedule, gate }: RolloutSnapshot): string {
+export function whyLate(late: LiveUpdate, { rollout, schedule, gate, input }: RolloutSnapshot): string {
   const { record, member } = late;
   const { version } = rollout.spec;
+  const name = versionName(input.fleet, version);
   if (!member.isReachable) return 'is on a Cluster that does not answer';
   if (isDue(record, schedule.attempt)) {
     if (!isMeasured(member, schedule.gating)) return 'has no known health';
@@ -21,20 +23,19 @@ export function whyLate(late: LiveUpdate, { rollout, schedule, gate }: RolloutSn
       ? 'is not healthy, and is updated when it recovers or after 5m'
       : 'waits for its turn';
   }
-  if (record.state === 'Failed') return `has failed to run ${version}`;
+  if (record.state === 'Failed') return `has failed to run ${name}`;
   if (member.isStuck && record.kept !== undefined)
     return 'has an old pod that is not ready: delete it, if it stays';
   if (record.mustRecover === true) return 'still has its failure';
   if (record.state !== 'Converged') {
-    const isOther = member.running !== undefined && member.running !== version;
-    return `does not run ${version} yet${isOther ? `, but ${member.running ?? ''}` : ''}`;
+    const running = versionName(input.fleet, member.running ?? version);
+    return `does not run ${name} yet${running === name ? '' : `, but ${running}`}`;
   }
   const { verdict } = gate.failing.find(({ update }) => update.record.uid === record.uid) ?? {};
   if (verdict === undefined && awaitsAnswer(late, schedule)) return 'waits for the next answer of Prometheus';
-  if (verdict === undefined)
-    return lacks(member, version) ? `does not run ${version} any more` : 'is not ready';
+  if (verdict === undefined) return lacks(member, version) ? `does not run ${name} any more` : 'is not ready';
   if (verdict.is === 'unmeasured' && verdict.lacks !== undefined)
-    return whyUnjudged(verdict) ?? `does not run ${version} any more`;
+    return whyUnjudged(verdict) ?? `does not run ${name} any more`;
   return verdict.is === 'failing'
     ? `fails ${verdict.signal.name}`
     : `has no data for ${verdict.signal ?? 'the gate'}`;

@@ -44,6 +44,10 @@ test(`In calm weeks, each stage gets on (${CALM} weeks)`, SLOW, () => {
   expect(play('calm', CALM).get('production starts a version')).toBeGreaterThan(CALM);
 });
 
+test('After a force push and an unpin in a closed window, a stage starts no removed commit', () => {
+  expect(violationIn(165_132_766, 'rough', {})).toBeUndefined();
+});
+
 const withoutWithdrawals = (release: Release): Release => ({
   ...release,
   status: {

@@ -1,6 +1,6 @@
 // Examples for how production follows staging (docs/reference/sets.md, "Rollouts"). week.ts mixes them.
 import { describe, expect, test } from 'vitest';
-import { HOUR, MINUTE } from '../fleet/server.ts';
+import { HOUR, MINUTE, START } from '../fleet/server.ts';
 import { FLEET, WITH_APPROVAL } from './addOns.ts';
 import { images, running } from './running.ts';
 
@@ -78,6 +78,45 @@ describe('A change of production', () => {
       'Proven',
     ]);
   });
+});
+
+test('A staging that crashes in the middle of a later wave soaks again before production goes on', async () => {
+  const set = await running({
+    fleet: { ...PATIENT, canary: { soak: '5m' }, pace: { waveDeadline: '1h', maxConcurrent: 1 } },
+  });
+  await set.push(images('2'), MINUTE);
+  set.pods.startMs = 2 * MINUTE;
+  set.world.run(5 * MINUTE);
+  const before = set.has('web');
+  expect(before).toMatch(/^2 (2 1|1 2)$/);
+  set.pods.startMs = 0;
+  set.restart('web.staging', { isSick: true });
+  set.world.run(3 * MINUTE);
+  set.restart('web.staging');
+  expect(set.act('Resume', {}, 4 * MINUTE)).toBe('Done');
+  expect([set.has('web'), set.row('web')?.message]).toEqual([
+    before,
+    expect.stringContaining('web.staging was down'),
+  ]);
+  set.world.run(10 * MINUTE);
+  expect(set.has('web')).toBe('2 2 2');
+});
+
+test('In a freeze, a new staging is created, but gets its next commit only afterwards', async () => {
+  const [from, to] = [1, 3].map((hours) => new Date(START + hours * HOUR).toISOString());
+  const set = await running({ fleet: { ...FLEET, windows: [{ kind: 'Deny', from, to }] } });
+  set.repository.hasStaging = false;
+  await set.push(images('bad', ['staging']), HOUR);
+  set.world.releases.delete('web.staging');
+  set.repository.hasStaging = true;
+  await set.push({});
+  await set.push(images('1', ['staging']));
+  expect([set.has('web'), set.row('web')?.message]).toEqual([
+    'bad 1 1',
+    expect.stringContaining('when the windows allow'),
+  ]);
+  set.world.run(2 * HOUR);
+  expect([set.has('web'), set.row('web')?.state]).toEqual(['1 1 1', 'Proven']);
 });
 
 describe('When the next commit comes', () => {
