@@ -282,12 +282,12 @@ function findingsOf(
     variables === undefined ? ofOthers.has(name) : variables.areAll,
   );
   const names = firstLines(lacking, 5).join(', ');
-  const injected = `it uses variables of other Kustomizations, but has no postBuild: ${names}. If a webhook adds that, import it from the cluster, or pass --variables`;
+  const injected = `it uses variables that only other Kustomizations have: ${names}. If a webhook adds them, import it from the cluster, or pass --variables`;
   const undefinedOnes = `these variables have no value: ${names}. Set them, or write $$ for the dollar sign. Flux before 2.9 has replaced them with nothing: to keep that, set content.undefinedVariables: Empty`;
   const found: [isSo: boolean, fate: Finding['fate'], why: string][] = [
     [problem !== undefined && !hasRemoteBases, 'edit', `it cannot be built here: ${problem ?? ''}`],
     [hasRemoteBases, 'differs', `a remote base is not fetched, ${unseen}`],
-    [lacking.length > 0, 'edit', variables === undefined ? injected : undefinedOnes],
+    [lacking.length > 0, 'edit', lacking.some((name) => ofOthers.has(name)) ? injected : undefinedOnes],
   ];
   return found.flatMap(([isSo, fate, why]) => (isSo ? { field: 'its content', fate, why } : []));
 }

@@ -445,6 +445,19 @@ test.for([
   expect(summary).toContain(`${edits} to edit`);
 });
 
+test('A variable that others have is not advised away as empty', async () => {
+  const { stderr } = await imported({
+    'cluster/all.yaml':
+      ks('other', 'postBuild: {substituteFrom: [{kind: ConfigMap, name: a}]}') +
+      ks('apps', 'postBuild: {substitute: {OWN: a}}') +
+      map('a', 'HOST: a'),
+    'apps/web.yaml': map('web', 'host: "${HOST}"'),
+    'other/a.yaml': map('b'),
+  });
+  expect(stderr).toContain('HOST. If a webhook adds them');
+  expect(stderr).not.toContain('undefinedVariables');
+});
+
 const PATCHES = [hr('web', 'values: {a: patched}'), map('a', 'b: patched')];
 
 test.for([
