@@ -142,6 +142,22 @@ export class KubeClient {
     return new KubeClient(this.#transport, { ...this.#options, maxValues });
   }
 
+  /** Returns the same client, which answers a repeated read from memory. It is for one short piece of work. */
+  readingOnce(): KubeClient {
+    const real = this.#transport;
+    const answers = new Map<string, ReturnType<Transport['request']>>();
+    const request: Transport['request'] = (one) =>
+      one.method === 'GET'
+        ? answers.getOrInsertComputed(JSON.stringify([one.path, one.query, one.headers]), () =>
+            real.request(one),
+          )
+        : real.request(one);
+    return new KubeClient(
+      { request, stream: (one) => real.stream(one), close: () => real.close() },
+      this.#options,
+    );
+  }
+
   /** Server-side apply. `created` is true if the object did not exist before (also in a dry run). */
   async apply<T extends KubeObject>(
     resource: ApiResource,

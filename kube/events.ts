@@ -126,6 +126,9 @@ const SERIES_UPDATE_MS = 30_000;
 
 const MAX_SERIES = 4096;
 
+/** Further events that are written at once when the program ends. */
+const AT_THE_END = 4;
+
 /** How long a caller waits for an event: slow events must not hold back a status. */
 const WRITE_ONCE_MS = 5000;
 
@@ -185,7 +188,9 @@ export class EventRecorder {
   /** Writes what is recorded, but for at most `limitMs`: an overloaded API server must not keep the program from ending. */
   async close(limitMs: number): Promise<void> {
     const limit = setTimeout(() => this.#closed.abort(new Error('the program ends')), limitMs);
-    await this.flush();
+    // Each has its time, so the last ones need not wait for each other.
+    const others = Array.from({ length: Math.min(this.#queue.length, AT_THE_END) }, () => this.#work());
+    await Promise.all([this.flush(), ...others]);
     clearTimeout(limit);
   }
 

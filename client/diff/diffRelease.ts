@@ -31,6 +31,8 @@ export interface Sessions {
   session: Session;
   /** The cluster that its objects are on. */
   target: Session;
+  /** Of `session`, if the caller has begun to read it. */
+  home?: Discovery | undefined;
 }
 
 /**
@@ -41,10 +43,11 @@ export async function diffRelease(
   session: Session,
   input: DiffInput,
   onProgress: OnProgress = () => undefined,
+  home?: Discovery,
 ): Promise<DiffReport> {
   return reportOf(
     await withTarget(session, input.release, (target) =>
-      previewRelease({ session, target }, input, onProgress),
+      previewRelease({ session, target, home }, input, onProgress),
     ),
   );
 }
@@ -72,11 +75,11 @@ export interface ReleasePreview extends Upcoming, Pick<DiffReport, 'notes' | 'ga
 
 /** @throws like diffRelease */
 export async function previewRelease(
-  { session, target }: Sessions,
+  { session, target, home }: Sessions,
   { release, local, stored, notes, isAlone = false, asksAboutLosses = false }: DiffInput,
   onProgress: OnProgress,
 ): Promise<ReleasePreview> {
-  const discovery = new Discovery(target.transport);
+  const discovery = (target === session ? home : undefined) ?? new Discovery(target.transport);
   const [live, entries, applied] = await Promise.all([
     stored === undefined
       ? renderRelease({ session, target, discovery }, release, local)

@@ -28,8 +28,15 @@ export async function releaseInput(
   reference?: Reference,
 ): Promise<DiffInput> {
   const release = await getRelease(session, name);
-  if (reference === undefined)
-    return { release, local: undefined, notes: [...revisionNotes(release), ...stateNotes(release)] };
+  if (reference !== undefined) return await storedInput(session, release, reference);
+  return { release, local: undefined, notes: [...revisionNotes(release), ...stateNotes(release)] };
+}
+
+export async function storedInput(
+  session: Session,
+  release: Release,
+  reference: Reference,
+): Promise<DiffInput> {
   const store = await StoredRenders.of(session, release);
   const named = resolveReference(reference, release, store.held);
   const stored = { renderRef: named.renderRef, ...(await store.read(named)) };

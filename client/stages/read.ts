@@ -20,11 +20,15 @@ type ReadStage = (stage: StageRef) => Promise<PromotionStage['release']>;
 async function readChain(last: StageRef, read: ReadStage): Promise<PromotionStage[]> {
   const stages: PromotionStage[] = [];
   const visited = new Set<string>();
+  const reads = new Map<string, ReturnType<ReadStage>>();
+  const readOnce: ReadStage = (stage) => reads.getOrInsertComputed(stage.key, () => read(stage));
   const visit = async (stage: StageRef): Promise<void> => {
     if (visited.has(stage.key) || visited.size >= MAX_STAGES) return;
     visited.add(stage.key);
-    const release = await read(stage);
-    for (const earlier of typeof release === 'object' ? earlierStagesOf(release) : []) await visit(earlier);
+    const release = await readOnce(stage);
+    const before = typeof release === 'object' ? earlierStagesOf(release) : [];
+    await Promise.all(before.map(readOnce));
+    for (const earlier of before) await visit(earlier);
     stages.push({ key: stage.key, release });
   };
   await visit(last);

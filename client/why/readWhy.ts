@@ -40,11 +40,12 @@ export async function readWhy(
   name: string,
   { logs, now, warn }: WhyRequest,
 ): Promise<WhyReport> {
-  const [release] = await asShown(session, [await getRelease(session, name)] as const, warn);
-  const [inventory, warnings, sets] = await Promise.all([
-    readInventory(session, release),
-    warningsOf(session, release),
-    setsOf(session, release),
+  const stored = await getRelease(session, name);
+  const [[release], inventory, warnings, sets] = await Promise.all([
+    asShown(session, [stored] as const, warn),
+    readInventory(session, stored),
+    warningsOf(session, stored),
+    setsOf(session, stored),
   ]);
   const report = { ...whyReport(release, inventory, now()), standing: statesBeside(sets)(release), warnings };
   if (report.objects.length === 0) return report;

@@ -31,6 +31,8 @@ export async function storeCheckpoint(
   } catch (error) {
     // The status is written anyway: it may say why the cluster rejects writes.
     if (!(error instanceof KubeError) || isConflict(error)) throw error;
+    // But it must not call objects applied that the inventory has not recorded.
+    if (records?.inventory.changed === true && !records.inventory.isChangedInHealthAlone) throw error;
     services.log.warn({ release: storeKey(release), err: error }, 'writing the checkpoint failed');
     return { status, writeAt: now + RETRY_MS };
   }

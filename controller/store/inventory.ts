@@ -144,7 +144,7 @@ export class KnownInventories {
 
 /** Far more than a Release needs; it ends the search for shards even if something is wrong. */
 const MAX_SHARDS = 100;
-const CONCURRENT_WRITES = 4;
+const CONCURRENCY = 4;
 const LARGE_INVENTORY = 2 * ENTRIES_PER_SHARD;
 /** Minimum time between writes that only change health, so that a flapping object does not overload the API server. */
 const HEALTH_WRITES_APART_MS = 1_000;
@@ -259,12 +259,11 @@ export class InventoryStore {
    */
   async #readAll(): Promise<void> {
     const known = this.#release.status?.inventory?.shards ?? 0;
-    this.#shards = [];
-    for (let index = 0; index < MAX_SHARDS; index++) {
-      const shard = await this.#get(index);
-      if (shard === undefined && index >= known) break;
-      this.#shards.push(shard);
-    }
+    const indexes = Array.from({ length: Math.min(known + 1, MAX_SHARDS) }, (_, index) => index);
+    const shards = await pMap(indexes, (index) => this.#get(index), { concurrency: CONCURRENCY });
+    while (shards.at(-1) !== undefined && shards.length < MAX_SHARDS)
+      shards.push(await this.#get(shards.length));
+    this.#shards = shards.at(-1) === undefined ? shards.slice(0, -1) : shards;
     this.#isIncomplete = this.#shards.includes(undefined);
     this.#shards.length = this.#shards.findLastIndex((shard) => shard !== undefined) + 1;
   }
@@ -278,7 +277,7 @@ export class InventoryStore {
     }));
     const existing = this.#shards.length;
     await pMap(specs.slice(1, existing), (spec, index) => this.#put(index + 1, spec), {
-      concurrency: CONCURRENT_WRITES,
+      concurrency: CONCURRENCY,
     });
     // Shard 0 comes after those, so that their old health never counts for a new render. New ones follow in order, and leave no gap.
     for (const [index, spec] of specs.entries())

@@ -86,7 +86,7 @@ export class Renders {
   ): Promise<void> {
     const { uid = '' } = owner.metadata;
     try {
-      const held = await this.#heldBy(owner);
+      const held = await this.heldBy(owner);
       if (packed === undefined || held.has(renderRef)) return;
       await this.#storeOf(owner, renderRef).put(owner, { renderRef, packed });
       held.add(renderRef);
@@ -136,7 +136,7 @@ export class Renders {
    * @throws ApiError, ConnectionError
    */
   async hidden(owner: Owner, renderRefs: ReadonlySet<string>): Promise<string[]> {
-    const held = await this.#heldBy(owner).catch(nothingHeld);
+    const held = await this.heldBy(owner).catch(nothingHeld);
     const values = await Promise.all(
       [...renderRefs].filter((ref) => held.has(ref)).map((ref) => this.#hiddenIn(owner, ref)),
     );
@@ -168,7 +168,7 @@ export class Renders {
 
   /** Deletes the stored renders except `keep`. Sends no request if there are none to delete. */
   async collect(owner: Owner, keep: ReadonlySet<string>): Promise<void> {
-    const held = await this.#heldBy(owner);
+    const held = await this.heldBy(owner);
     const going = [...held].filter((renderRef) => !keep.has(renderRef));
     if (going.length === 0 || this.#isRefused(owner, going)) return;
     try {
@@ -207,7 +207,8 @@ export class Renders {
     await this.#store.close();
   }
 
-  async #heldBy(owner: Owner): Promise<Set<string>> {
+  /** Like `held`, but read only once. */
+  async heldBy(owner: Owner): Promise<Set<string>> {
     const { uid = '' } = owner.metadata;
     const held = this.#held.get(uid) ?? new Set(await this.held(owner));
     this.#held.set(uid, held);

@@ -1,4 +1,4 @@
-import { isAlreadyExists, isConflict, isNotFound, unlessGone } from '../transport/errors.ts';
+import { isAlreadyExists, isConflict, isNotFound, unless, unlessGone } from '../transport/errors.ts';
 import { Watchdog } from '../transport/watchdog.ts';
 import { claimed, heldFor, isHeld, type LeaseObservation, observe, released } from './decide.ts';
 import type { LeaseClient } from './leaseClient.ts';
@@ -30,6 +30,8 @@ export interface ElectionOptions {
   /** Called for each failed request (which will be retried). Must not throw. */
   onFault: (error: unknown) => void;
   onHolder: (identity: string) => void;
+  /** The Lease usually does not exist, so it is created without being read first. */
+  isMostlyAbsent?: boolean;
   clock?: Clock;
   random?: Random;
 }
@@ -135,6 +137,12 @@ export class Election {
   /** Takes the Lease if it is free, otherwise returns its state. */
   async #attempt(signal: AbortSignal): Promise<HeldLease | { lease: Lease | undefined }> {
     const { lease: client, now } = this.#options;
+    if (this.#options.isMostlyAbsent === true && this.#observation === undefined) {
+      const createdAt = this.#clock.now();
+      const creating = client.create(claimed(undefined, this.#candidate, now()), signal);
+      const created = await creating.catch(unless(isAlreadyExists));
+      if (created !== undefined) return this.#held(created, createdAt);
+    }
     const lease = await client.get(signal);
     if (lease !== undefined || this.#observation === undefined) this.#observe(lease);
     if (this.#waitMs() > 0) return { lease };

@@ -29,6 +29,8 @@ export interface Wanted {
   live: Release | undefined;
   /** The Secrets with its local files and values. */
   uploads: KubeObject[];
+  /** See ApplyInput. */
+  stored?: KubeObject[] | undefined;
   /** What may surprise the user. */
   notes: string[];
   /** The user has written the Release in a file. */
@@ -40,6 +42,8 @@ export interface Wanted {
 export interface ApplyInput extends ValuesInput {
   metadata: Pick<ObjectMeta, 'name' | 'namespace'>;
   live: Release | undefined;
+  /** The uploads that existed when `live` was read, if they were listed then. */
+  stored?: KubeObject[] | undefined;
   /** Whether a value ends up in a Secret. That is known after a first render. */
   reachesSecret?: (value: string) => boolean;
   /** Finds out what a folder in Git is. */

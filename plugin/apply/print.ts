@@ -15,7 +15,7 @@ import { printable } from '../../client/text/text.ts';
 import { review } from './check.ts';
 import { readNamed } from './files.ts';
 import { typeInGit } from './remote.ts';
-import { asIfUploaded } from './uploads.ts';
+import { asIfUploaded } from './uploadReads.ts';
 import { wantedOf } from './wanted.ts';
 import { keyString } from '../../api/object.ts';
 import { confirmLosses } from './consent.ts';

@@ -17,7 +17,7 @@ import { deleteCommands } from '../../engine/status/warnings.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { readInventory } from '../../client/session/inventory.ts';
-import type { Session } from '../../client/session/session.ts';
+import type { Driver } from './drive.ts';
 import { TargetUnreachable, withTarget, asTarget } from '../../client/session/target.ts';
 import { printable } from '../../client/text/text.ts';
 import type { Invocation } from '../cli/command.ts';
@@ -35,14 +35,14 @@ export interface Removal {
   claims: string[];
 }
 
-export async function removalOf({ io }: Invocation, session: Session, release: Release): Promise<Removal> {
-  const applied = await readInventory(session, release);
+export async function removalOf({ io }: Invocation, driver: Driver, release: Release): Promise<Removal> {
+  const applied = await readInventory(driver.session, release);
   if ('unreadable' in applied)
     throw new CliProblem('it is not known what would be deleted', {
       why: [applied.unreadable],
       hints: ['ask for the right to get releaseinventories'],
     });
-  const { entries, reasons, claims, hooks } = await reasonsToStay({ io }, session, release, applied);
+  const { entries, reasons, claims, hooks } = await reasonsToStay({ io }, driver, release, applied);
   const reasonOf = (entry: InventoryEntry): string | undefined => reasons.get(keyString(entry));
   return {
     claims,
@@ -62,7 +62,7 @@ export async function removalOf({ io }: Invocation, session: Session, release: R
 /** @returns `entries`: the objects of the Release; `reasons`: why each of them stays that does, by its key; and what else stays */
 async function reasonsToStay(
   { io }: Pick<Invocation, 'io'>,
-  session: Session,
+  { session, discovery }: Driver,
   release: Release,
   applied: readonly InventoryEntry[],
 ): Promise<
@@ -78,7 +78,7 @@ async function reasonsToStay(
     };
   }
   return await withTarget(session, release, async (there) => {
-    const target = asTarget(there, session, new Discovery(there.transport));
+    const target = asTarget(there, session, there === session ? discovery : new Discovery(there.transport));
     const { signal } = new AbortController();
     const entries = [...applied, ...(await unlistedOfDisposable(target, release, { applied, signal }))];
     const scope = { target, home: session.client, release, inventory: new Inventory(entries) };

@@ -13,6 +13,7 @@ import { SECRETS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict, isForbidden, isNotFound, unless } from '../../kube/transport/errors.ts';
 import { valuesOfVersion } from '../../engine/status/versionValues.ts';
 import { UPLOAD_TYPE, type Uploader, uploadNames, withoutPart } from './uploads.ts';
+import type { ApplyInput } from './input.ts';
 
 const CONCURRENCY = 4;
 
@@ -32,7 +33,7 @@ export async function findUploads(
   return (await client.listAll(SECRETS, scope)).items;
 }
 
-/** Creates those that are not among the existing ones. @returns all uploads of the Release */
+/** Creates those that the Release does not have yet. @returns all uploads of the Release */
 export async function upload(
   client: KubeClient,
   secrets: readonly KubeObject[],
@@ -43,13 +44,18 @@ export async function upload(
   // Kubernetes is about to delete those of an earlier Release with this name.
   await removeUploads(client, existing.filter(isOfEarlierRelease));
   const kept = existing.filter((one) => !isOfEarlierRelease(one));
-  const missing = secrets.filter(({ metadata }) => !kept.some((one) => one.metadata.name === metadata.name));
+  const isKept = ({ metadata }: KubeObject): boolean =>
+    kept.some((one) => one.metadata.name === metadata.name);
+  // One that the Release does not name may have been removed since the list, by the command that has made it.
+  const named = owner === undefined ? [] : uploadNames(owner);
+  const missing = secrets.filter((secret) => !isKept(secret) || !named.includes(secret.metadata.name));
   const create = async (secret: KubeObject): Promise<KubeObject> => {
     const metadata = { ...secret.metadata, ...(owner && { ownerReferences: [ownedBy(owner)] }) };
     await client.create(SECRETS, { ...secret, metadata }, WRITE).catch(unless(isAlreadyExists));
     return { ...secret, metadata };
   };
-  return [...kept, ...(await pMap(missing, create, { concurrency: CONCURRENCY }))];
+  const created = await pMap(missing, create, { concurrency: CONCURRENCY });
+  return [...kept, ...created.filter((secret) => !isKept(secret))];
 }
 
 /**
@@ -83,17 +89,16 @@ export async function removeUploads(client: KubeClient, uploads: readonly KubeOb
   await pMap(uploads, remove, { concurrency: CONCURRENCY });
 }
 
-/** Continues with the key of the uploads that exist. @param client absent if the Release is only printed */
+/** Continues with the key of the uploads that exist. */
 export async function uploaderOf(
   release: Pick<Release, 'metadata'>,
-  live: Release | undefined,
-  client: KubeClient | undefined,
+  { live, stored, client }: Pick<ApplyInput, 'live' | 'stored' | 'client'>,
 ): Promise<Uploader> {
   const names = live === undefined ? [] : uploadNames(live);
   // A dry run needs no right to list Secrets.
   const existing =
     names.length > 0 && client !== undefined
-      ? await findUploads(client, release).catch(unless(isForbidden))
+      ? (stored ?? (await findUploads(client, release).catch(unless(isForbidden))))
       : undefined;
   const inUse = (existing ?? []).filter(({ metadata }) => names.includes(metadata.name));
   const [key = randomUUID()] = inUse.flatMap(({ metadata }) => metadata.annotations?.[KEY_OF_NAMES] ?? []);

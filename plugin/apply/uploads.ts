@@ -10,10 +10,6 @@ import type { KubeObject } from '../../api/object.ts';
 import { labelValue, shortened } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
-import { KubeClient } from '../../kube/client.ts';
-import { resourcePath, SECRETS } from '../../kube/resource.ts';
-import type { Transport } from '../../kube/transport/transport.ts';
-import type { Session } from '../../client/session/session.ts';
 
 export const UPLOAD_TYPE = 'convoy.kumodo.io/source.v1';
 const KEY = 'files.tar.gz';
@@ -110,23 +106,6 @@ function entryOf({ path, content }: SourceFile): Uint8Array[] {
     bytes,
     Buffer.alloc((BLOCK - (bytes.length % BLOCK)) % BLOCK),
   ];
-}
-
-/** A session in which the Secrets exist already, so that a render before the upload reads what the controller will. */
-export function asIfUploaded(session: Session, secrets: readonly KubeObject[]): Session {
-  const byPath = new Map(
-    secrets.map((one) => [resourcePath(SECRETS, one.metadata.namespace, one.metadata.name), one]),
-  );
-  const real = session.transport;
-  const transport: Transport = {
-    request: async (request) => {
-      const body = request.method === 'GET' ? byPath.get(request.path) : undefined;
-      return body === undefined ? await real.request(request) : { status: 200, headers: {}, body };
-    },
-    stream: (request) => real.stream(request),
-    close: () => real.close(),
-  };
-  return { ...session, transport, client: new KubeClient(transport) };
 }
 
 export function uploadNames({ spec }: Pick<Release, 'spec'>): string[] {

@@ -24,10 +24,11 @@ const MAX_TRIES = 20;
 const WRITE = { fieldManager: APPLY_MANAGER };
 
 /** Uploads the files, and then writes the Release. @returns it as it is stored */
-export async function store(client: KubeClient, { release, live, uploads }: Wanted): Promise<Release> {
+export async function store(client: KubeClient, wanted: Wanted): Promise<Release> {
+  const { release, live, uploads } = wanted;
   const hasUploads = uploads.length > 0 || (live !== undefined && uploadNames(live).length > 0);
   if (!hasUploads) return await writeRelease(client, release, live);
-  const existing = await findUploads(client, release);
+  const existing = wanted.stored ?? (await findUploads(client, release));
   try {
     const all = await upload(client, uploads, { existing, owner: live });
     const stored = await writeRelease(client, release, live);
@@ -59,16 +60,19 @@ async function removeUnused(
   release: Release,
   { existing, isRejected }: { existing: readonly KubeObject[]; isRejected: boolean },
 ): Promise<void> {
-  if (!isRejected) {
-    // The write may be stored although its answer was lost, and the Release then needs these uploads.
-    const stored = await findLive(client, RESOURCES.Release, release.metadata).catch(unless(isUnserved));
-    if (stored !== undefined) return;
-  }
+  const stored = await findLive<Release>(client, RESOURCES.Release, release.metadata).catch(
+    unless(isUnserved),
+  );
+  // The write may be stored although its answer was lost, and the Release then needs these uploads.
+  if (stored !== undefined && !isRejected) return;
+  // Another command may have stored the same files meanwhile.
+  const inUse = stored === undefined ? [] : uploadNames(stored);
+  const own = uploadNames(release).filter((name) => !inUse.includes(name));
   const known = new Set(existing.map(({ metadata }) => metadata.uid));
   const all = await findUploads(client, release);
   await removeUploads(
     client,
-    all.filter(({ metadata }) => !known.has(metadata.uid) && uploadNames(release).includes(metadata.name)),
+    all.filter(({ metadata }) => !known.has(metadata.uid) && own.includes(metadata.name)),
   );
 }
 

@@ -10,6 +10,8 @@ import { diffInput } from './input.ts';
 import { Progress } from './progress.ts';
 import { diffData, diffPage } from './page.ts';
 import { differs, type DiffReport, isUnverified } from '../../client/diff/report.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
+import { serverVersion } from '../../kube/serverVersion.ts';
 
 /** `release diff NAME`: shows what a sync would change. Exits with 1 if it would change anything, like kubectl diff, and with 2 after an error. */
 export const releaseDiff: Command = (call) => diff(call).catch(withErrorExitCode);
@@ -19,8 +21,11 @@ async function diff(invocation: Invocation): Promise<number> {
   refuseConflictingFlags(invocation);
   const progress = new Progress(io);
   const report = await withSession(flags, io.env, async (session) => {
+    const discovery = new Discovery(session.transport);
+    // A read that fails is reported by the step that needs it.
+    void Promise.allSettled([discovery.all(), serverVersion(session.transport)]);
     const input = await diffInput(session, name, flags, io);
-    return await diffRelease(session, input, progress.show).finally(() => progress.end());
+    return await diffRelease(session, input, progress.show, discovery).finally(() => progress.end());
   });
   await printResult(invocation, diffData(report), (page) => diffPage(report, page));
   if (isUnverified(report)) throw unverifiedProblem(report);

@@ -85,6 +85,7 @@ async function withLease<T>(
   const election = new Election({
     lease: client,
     identity,
+    isMostlyAbsent: true,
     times: leaseTimes(process.cpuUsage().user / 1000),
     now: () => new Date(),
     onFault: (error) => {

@@ -16,6 +16,7 @@ import type { RemoteContent } from '../../../source/remote/remote.ts';
 import { fetchKeys } from '../../../source/sops/keys.ts';
 import { conditionOf } from '../../../engine/status/conditions.ts';
 import { isNamedUnderWay } from '../../../engine/status/syncRequests.ts';
+import { hasOwnRevisions } from '../../../engine/source/place.ts';
 
 /** A new commit would end the request for an approved one halfway, so the source is not polled for this long while that is applied. */
 const APPROVED_MS = 60 * 60_000;
@@ -60,6 +61,8 @@ export async function readSource(
   let refusal: SourceError | undefined;
   const fetcher: Fetcher = {
     ...stepsFor(run, release),
+    // The head and the revision that is taken need the same login.
+    ...(hasOwnRevisions(release.spec.source) && { client: services.sourceReader.readingOnce() }),
     download: async (remote, part, lacks) => {
       // A second look at the head could find another revision than the one that was chosen.
       const known = lacks === undefined ? downloaded.get(remote.id) : undefined;

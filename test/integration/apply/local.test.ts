@@ -132,6 +132,19 @@ test('Helm runs once, and only the namespace of the Release is listed', async ()
 });
 
 describe('With --local', LONG_ONLY, () => {
+  test('a change lists its uploads once, reads the new one once, and creates its Lease without a read', async () => {
+    await ends(0, apply('-f', await version(1)));
+    const audit = await plane().audit.tail();
+    await ends(0, apply('-f', await version(2)));
+    const requests = (await audit.read())
+      .filter(({ stage, userAgent }) => stage === 'RequestReceived' && userAgent?.includes('convoy'))
+      .map(({ verb, requestURI }) => `${verb} ${requestURI}`);
+    const times = (pattern: RegExp) => requests.filter((one) => pattern.test(one)).length;
+    expect(
+      [/^list .*source-of/, /^get .*secrets\/app-source-/, /^get .*convoy-release-app/].map(times),
+    ).toEqual([1, 1, 0]);
+  });
+
   test('objects in other namespaces are watched, too', async () => {
     const other = await createNamespace(cluster.api, 'other');
     const folder = (fate: Fate) => {

@@ -1,6 +1,7 @@
 // The shortest Release and `apply --rollback=false` get the same drawn versions. The audit log is the judge.
 import { expect, test } from 'vitest';
 import type { Release } from '../../../api/release.ts';
+import { conditionOf } from '../../../engine/status/conditions.ts';
 import type { AuditEvent } from '../../controlplane/audit.ts';
 import { isByConvoy } from '../../support/auditOrder.ts';
 import { randomFrom } from '../../support/random.ts';
@@ -71,8 +72,9 @@ async function settled(side: Releases, { failing, badTag }: Version): Promise<st
     ({ metadata, spec }) =>
       metadata.name.startsWith(failing) && JSON.stringify(spec).includes(`${failing}:${badTag}`),
   );
+  // A status from before the waves has the new generation too, but the health of the version before. `Applied` follows the prune.
   const waits = (release: Release) =>
-    release.status?.observedGeneration === release.metadata.generation &&
+    conditionOf(release.status?.conditions, 'Applied')?.observedGeneration === release.metadata.generation &&
     ['Progressing', 'WaitingForWaveHealth'].includes(condition(release, 'Ready')?.reason ?? '') &&
     release.status?.health?.progressing === 1;
   return condition(await side.until(waits), 'Ready')?.reason;

@@ -94,3 +94,17 @@ describe('KubeClient.get', () => {
     expect(error).toBeInstanceOf(ProtocolError);
   });
 });
+
+describe('KubeClient.readingOnce', () => {
+  it('sends a repeated read once, and each other request as it is', async () => {
+    const server = await HttpServer.start((_, response) => sendJson(response, 200, named('a')));
+    const client = new KubeClient(transportTo(server.url)).readingOnce();
+    for (const name of ['a', 'b', 'a']) {
+      await client.get(CONFIG_MAP, { namespace: 'shop', name });
+      await client.patch(CONFIG_MAP, { namespace: 'shop', name }, { type: 'merge', patch: {} });
+    }
+    expect(server.received.map(({ method, url }) => `${method} ${url.split('?')[0]?.at(-1)}`)).toEqual([
+      ...['GET a', 'PATCH a', 'GET b', 'PATCH b', 'PATCH a'],
+    ]);
+  });
+});

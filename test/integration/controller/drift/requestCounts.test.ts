@@ -36,6 +36,17 @@ test('A reconcile without changes sends no requests', async () => {
   expect(dryRuns).toHaveLength(1);
 });
 
+test('An install writes the inventory once before its objects, and once with their UIDs', async () => {
+  await releases.create({ source: { inline: configMapYaml('web') } });
+  await releases.ready('Applied');
+  const writes = (await requests()).filter(
+    ({ verb, objectRef }) => objectRef?.resource === 'releaseinventories' && verb !== 'get',
+  );
+  expect(writes.map(({ verb }) => verb)).toEqual(['create', 'patch']);
+  const { metadata } = (await releases.find('configmaps/web')) ?? {};
+  expect(JSON.stringify(await releases.inventory())).toContain(`"uid":"${metadata?.uid}"`);
+});
+
 test('A new render sends only the objects that it changes', async () => {
   await releases.create({ source: { inline: documents(configMapYaml('same'), configMapYaml('other')) } });
   await releases.ready('Applied');
