@@ -7,7 +7,7 @@ import { chartArchive } from '../sources/chart.ts';
 import { helm } from './contenders.ts';
 import { type Installation, onInstallation } from './installation.ts';
 import { bench, median, report, rounded } from './measure.ts';
-import { sideBySide, smallCharts, timesHelm } from './sideBySide.ts';
+import { overSlowLink, sideBySide, smallCharts, timesHelm } from './sideBySide.ts';
 
 const SIZES = (process.env['BENCH_OBJECTS'] ?? '500,5000').split(',').map(Number);
 const BARS = { install: 0.5, change: 0.1, requests: 2, offline: 3 };
@@ -32,8 +32,17 @@ await bench(() =>
     const sizes = [];
     for (const count of SIZES) {
       const values = { install: { count, round: 1 }, upgrade: { count, round: 2 } };
-      const costs = await sideBySide(installation, { chart, releases: 1, together: 1, ...values });
-      sizes.push({ count, install: timesHelm(costs, 'install'), change: timesHelm(costs, 'upgrade'), costs });
+      const course = { chart, releases: 1, together: 1, ...values };
+      const costs = await sideBySide(installation, course);
+      // helm would need more than ten minutes for each round of the larger chart.
+      const distant = count === SIZES[0] ? await overSlowLink(installation, course) : undefined;
+      sizes.push({
+        count,
+        install: timesHelm(costs, 'install'),
+        change: timesHelm(costs, 'upgrade'),
+        distant,
+        costs,
+      });
     }
     const holds = sizes.every(
       ({ install, change, costs }) =>

@@ -46,9 +46,9 @@ function argumentsOf({ chart, releases, values }: Workload): string[][] {
   return releases.map(({ namespace, name }) => [name, chart, '-n', namespace, ...flags]);
 }
 
-export function realHelm({ cluster }: Installation): Contender {
+export function realHelm({ kubeconfigPath }: Installation): Contender {
   const run = (verb: string) => (workload: Workload) =>
-    pMap(argumentsOf(workload), (args) => helm(verb, ...args, '--kubeconfig', cluster.kubeconfigPath), {
+    pMap(argumentsOf(workload), (args) => helm(verb, ...args, '--kubeconfig', kubeconfigPath), {
       concurrency: AT_ONCE,
     });
   return {

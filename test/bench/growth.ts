@@ -1,68 +1,25 @@
-import { execFile } from 'node:child_process';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { API_VERSION } from '../../api/group.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import { PLUGIN_FILE } from '../../tools/plugin/build.ts';
 import { createNamespace } from '../controlplane/fixture.ts';
 import { releasesPath } from '../support/releases.ts';
 import { setOf, type Shape, SHAPES } from './growthShapes.ts';
-import { type Installation, onInstallation, say } from './installation.ts';
+import { onInstallation, say } from './installation.ts';
 import { bench, report, rounded } from './measure.ts';
-import { type Cost, costOf, type Worker } from './meter.ts';
+import { COMMAND_PLANS } from './growthCommands.ts';
+import { PLANS } from './growthPlans.ts';
+import { Trial } from './growthTrial.ts';
+import { FakePrometheus } from '../prometheus/fake.ts';
+import { startPullRequestHost } from '../sources/pullRequestHost.ts';
 
 const BAR = 12;
 const MEMBERS = 10;
-const LIMIT_MS = 180_000;
 /** Below these, a figure is mostly noise, so its growth is counted from them. */
 const FLOORS = { cpuSeconds: 0.1, peakMiB: 50, requests: 5 } as const;
-const COMMAND: Worker = { agent: /^kubectl-convoy/, pids: [] };
 const ONLY = process.env['BENCH_ONLY']?.split(',');
 
-/** The steps of one shape at one size, in a namespace and a Git repository of their own. */
-class CrashCheck {
-  readonly costs = new Map<string, Cost>();
-  readonly installation: Installation;
-  readonly namespace: string;
-  readonly folder: string;
-
-  constructor(installation: Installation, namespace: string) {
-    this.installation = installation;
-    this.namespace = namespace;
-    this.folder = join(installation.folder, namespace);
-  }
-
-  /** A difference ends a command with 1, and prints no error. */
-  async run(program: string, line: string): Promise<void> {
-    const env = { ...process.env, KUBECONFIG: this.installation.cluster.kubeconfigPath };
-    await promisify(execFile)(program, line.split(' '), { cwd: this.folder, env, maxBuffer: 1 << 30 }).catch(
-      (error: unknown) => {
-        const { code, stderr } = error as { code: number; stderr: string };
-        if (code !== 1 || !line.includes('diff') || stderr.includes('error:')) throw error;
-      },
-    );
-  }
-
-  async measure(name: string, worker: Worker, work: () => Promise<unknown>): Promise<void> {
-    this.costs.set(name, await costOf(this.installation.cluster, worker, work, () => false));
-  }
-
-  command(line: string, name = line.replace(/ (?:app\b|-|\d).*/, '')): Promise<void> {
-    const scope = line.startsWith('diff') ? '' : ` -n ${this.namespace}`;
-    return this.measure(name, COMMAND, () => this.run(PLUGIN_FILE, line + scope));
-  }
-
-  byController(name: string, work: () => Promise<unknown>): Promise<void> {
-    return this.measure(
-      `controller: ${name}`,
-      { agent: /^convoy/, pids: this.installation.pids.slice(1) },
-      work,
-    );
-  }
-}
-
-async function ofRelease(trial: CrashCheck, shape: Shape, size: number): Promise<void> {
+async function ofRelease(trial: Trial, shape: Shape, size: number): Promise<void> {
   const { installation, namespace, folder } = trial;
   const { cluster, pids } = installation;
   const commit = async (items: number, version: number): Promise<string> => {
@@ -99,7 +56,8 @@ async function ofRelease(trial: CrashCheck, shape: Shape, size: number): Promise
   );
 
   const inline = await commit(size, 1);
-  for (const line of ['lint -f app', 'render -f app', 'waves plan -f app']) await trial.command(line);
+  for (const line of ['lint -f app', 'render -f app', 'waves plan -f app', 'health check -f app'])
+    await trial.command(line);
   await trial.measure('webhook', { agent: /^convoy/, pids: pids.slice(0, 1) }, () =>
     cluster.api.must('POST', `${releasesPath(namespace)}?dryRun=All`, {
       ...release,
@@ -114,6 +72,9 @@ async function ofRelease(trial: CrashCheck, shape: Shape, size: number): Promise
     await trial.command(`release ${verb} app`);
   for (const line of [
     'waves status app',
+    'release stages app',
+    'release prune app',
+    'doctor',
     'release sync app --wait',
     'release pin app --to 2 --reason bench',
     'release unpin app',
@@ -125,26 +86,12 @@ async function ofRelease(trial: CrashCheck, shape: Shape, size: number): Promise
   await trial.byController('deletion', () => trial.command('delete app --yes'));
 }
 
-async function ofSet(trial: CrashCheck, members: number): Promise<void> {
+async function ofSet(trial: Trial, members: number): Promise<void> {
   const { api } = trial.installation.cluster;
-  const path = (plural: string): string => `/apis/${API_VERSION}/namespaces/${trial.namespace}/${plural}`;
-  const reached = (plural: string, part: string): Promise<unknown> =>
-    api.waitForNamed(
-      path(plural),
-      'app',
-      (object) => {
-        const { metadata, status } = object as unknown as ReleaseSet;
-        return (status?.conditions ?? []).some(
-          ({ observedGeneration, reason, message }) =>
-            observedGeneration === metadata.generation && `${reason} ${message}`.includes(part),
-        );
-      },
-      LIMIT_MS,
-    );
-  const ready = () => reached('releasesets', 'ReleasesReady') as Promise<ReleaseSet>;
+  const ready = () => trial.reached('releasesets', 'ReleasesReady') as Promise<ReleaseSet>;
   const change = async (version: number): Promise<void> => {
-    await api.must('PATCH', `${path('releasesets')}/app`, { spec: setOf(members, version) });
-    await reached('fleets', 'approv');
+    await api.must('PATCH', `${trial.path('releasesets')}/app`, { spec: setOf(members, version) });
+    await trial.reached('fleets', 'approv');
   };
   const act = (line: string): Promise<void> => trial.command(`fleet ${line} --reason bench`);
   const set = {
@@ -153,34 +100,51 @@ async function ofSet(trial: CrashCheck, members: number): Promise<void> {
     metadata: { name: 'app' },
     spec: setOf(members, 1),
   };
-  await trial.byController('install', () => api.must('POST', path('releasesets'), set).then(ready));
+  await trial.byController('install', () => api.must('POST', trial.path('releasesets'), set).then(ready));
   await change(2);
   for (const verb of ['get', 'status', 'why', 'plan']) await trial.command(`set ${verb} app`);
   for (const verb of ['get', 'status', 'why', 'plan', 'signals', 'rollouts', 'audit'])
     await trial.command(`fleet ${verb} app`);
   for (const verb of ['pause', 'resume']) await act(`${verb} app`);
-  await reached('fleets', 'approv');
+  await trial.reached('fleets', 'approv');
   await trial.byController('change', () => act('approve app').then(ready));
   const { revision = '' } = (await ready()).status ?? {};
   await trial.command(`fleet gate app --version ${revision}`);
   await change(3);
-  for (const line of ['expedite app', 'abort app', `set-version app ${revision} --expedite`]) await act(line);
+  for (const line of [
+    'expedite app',
+    'abort app',
+    `set-version app ${revision} --expedite`,
+    'clear-hold app',
+  ])
+    await act(line);
 }
 
 /** Runs all steps of each shape at its usual size and at ten times that, and prints how their costs grow. */
 await bench(async () => {
-  await onInstallation({ kwok: true }, async (installation) => {
+  await using ends = new AsyncDisposableStack();
+  const { host, authorityFolder, stop } = await startPullRequestHost();
+  ends.defer(stop);
+  process.env['SSL_CERT_DIR'] = authorityFolder;
+  const prometheus = ends.adopt(new FakePrometheus(), (one) => one.stop());
+  await prometheus.start();
+  const flags = ['--allow-loopback-sources', prometheus.flag()];
+  await onInstallation({ kwok: true, flags }, async (installation) => {
     const runs = [
       ...Object.entries(SHAPES).map(([name, shape]) => ({
         name,
-        steps: (trial: CrashCheck, times: number) => ofRelease(trial, shape, shape.size * times),
+        steps: (trial: Trial, times: number) => ofRelease(trial, shape, shape.size * times),
       })),
-      { name: 'set', steps: (trial: CrashCheck, times: number) => ofSet(trial, MEMBERS * times) },
+      { name: 'set', steps: (trial: Trial, times: number) => ofSet(trial, MEMBERS * times) },
+      ...Object.entries({ ...PLANS, ...COMMAND_PLANS }).map(([name, plan]) => ({
+        name,
+        steps: (trial: Trial, times: number) => plan(trial, times, { host, prometheus }),
+      })),
     ].filter(({ name }) => ONLY?.includes(name) ?? true);
     const growths: { of: string; growth: number }[] = [];
     for (const { name, steps } of runs) {
-      const costsAt = async (times: number): Promise<CrashCheck['costs']> => {
-        const trial = new CrashCheck(installation, await createNamespace(installation.cluster.api, name));
+      const costsAt = async (times: number): Promise<Trial['costs']> => {
+        const trial = new Trial(installation, await createNamespace(installation.cluster.api, name));
         await Promise.all([installation.grant(trial.namespace), mkdir(trial.folder)]);
         await steps(trial, times);
         return trial.costs;

@@ -24,6 +24,8 @@ export interface Installation {
   cluster: Cluster;
   /** Of the benchmark itself. */
   client: KubeClient;
+  /** With which the benchmark and its programs reach the cluster. */
+  kubeconfigPath: string;
   /** For files of the benchmark. */
   folder: string;
   /** One for each shard. */
@@ -69,6 +71,7 @@ export async function onInstallation<T>(
       return await measure({
         cluster,
         client,
+        kubeconfigPath: cluster.kubeconfigPath,
         folder,
         controllers,
         pids,

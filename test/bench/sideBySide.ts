@@ -4,6 +4,9 @@ import { type Contender, convoy, floor, helm, realHelm, type Workload } from './
 import { type Installation, say } from './installation.ts';
 import { rounded } from './measure.ts';
 import { type Cost, costOf, medianCost } from './meter.ts';
+import { distantKubeconfig, ROUND_TRIP_MS } from './slowLink.ts';
+import { KubeClient } from '../../kube/client.ts';
+import { connect, loadConfig } from '../../kube/config/config.ts';
 
 const CONTENDERS = { convoy, floor, helm: realHelm };
 type Name = keyof typeof CONTENDERS;
@@ -54,6 +57,26 @@ export async function sideBySide(
     },
   ]);
   return Object.fromEntries(medians);
+}
+
+/** The same with a round trip between the API server and whoever ships the charts. The controller stays beside the server. */
+export async function overSlowLink(
+  installation: Installation,
+  course: Course,
+): Promise<Record<keyof Costs, number>> {
+  const distant = join(installation.folder, 'distant.kubeconfig');
+  const kubeconfigPath = await distantKubeconfig(installation.kubeconfigPath, distant);
+  const transport = connect(await loadConfig({ kubeconfig: kubeconfigPath }), { userAgent: 'bench' });
+  try {
+    say(`over a round trip of ${ROUND_TRIP_MS} ms:`);
+    const costs = await sideBySide(
+      { ...installation, kubeconfigPath, client: new KubeClient(transport) },
+      course,
+    );
+    return { install: timesHelm(costs, 'install'), upgrade: timesHelm(costs, 'upgrade') };
+  } finally {
+    await transport.close();
+  }
 }
 
 /** Creates the namespaces for the install. */

@@ -11,6 +11,7 @@ import { processUse } from '../support/processUse.ts';
 import { type BenchCluster, onBenchCluster } from './benchCluster.ts';
 import { createReleases, metricsOf, requestsBetween, until, untilIdle } from './manyReleases.ts';
 import { bench, report, rounded } from './measure.ts';
+import { withChangingStatuses } from './changingStatuses.ts';
 
 /** BENCH_RELEASES and BENCH_SECONDS reduce the numbers; its test uses them to keep the benchmark short. */
 const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 1_000);
@@ -18,7 +19,15 @@ const QUIET_SECONDS = Number(process.env['BENCH_SECONDS'] ?? 60);
 const FEW = Math.ceil(RELEASES / 10);
 const OBJECTS = 10;
 const NAMESPACES = 10;
-const BARS = { requests: 0, cpuPercent: 3, residentMiB: 250, fewOwnMiB: 100, readySeconds: 15, rewritten: 0 };
+const BARS = {
+  requests: 0,
+  cpuPercent: 3,
+  residentMiB: 250,
+  fewOwnMiB: 100,
+  readySeconds: 15,
+  rewritten: 0,
+  installRequests: 11,
+};
 
 interface Quiet {
   requests: number;
@@ -45,8 +54,10 @@ async function measure(on: BenchCluster): Promise<void> {
   await createReleases(client, { namespaces, from: FEW, to: RELEASES, objects: OBJECTS });
   const all = await quietTime(on, controller, QUIET_SECONDS);
   say(`${RELEASES} Releases: ${describe(all)}`);
-  const again = await restarted(on, client);
+  const { controller: next, ...again } = await restarted(on, client);
   say(`after a restart: ready in ${again.readySeconds} s, ${again.rewritten} objects rewritten`);
+  const changing = await withChangingStatuses(on, next, Math.min(QUIET_SECONDS, 10));
+  say(`${changing.updates} updates of statuses: ${changing.requests} requests`);
   report({
     name: 'steady',
     value: all.requests,
@@ -54,6 +65,8 @@ async function measure(on: BenchCluster): Promise<void> {
     bar: BARS.requests,
     ok:
       all.requests <= BARS.requests &&
+      changing.requests <= BARS.requests &&
+      changing.installRequests <= BARS.installRequests &&
       all.cpuPercent < BARS.cpuPercent &&
       all.residentMiB < BARS.residentMiB &&
       few.ownMiB < BARS.fewOwnMiB &&
@@ -66,6 +79,7 @@ async function measure(on: BenchCluster): Promise<void> {
       few: { releases: FEW, ...few },
       all,
       restart: again,
+      changing,
       bars: BARS,
     },
   });
@@ -96,6 +110,7 @@ async function quietTime(
 }
 
 interface Restart {
+  controller: ControllerProcess;
   /** Until /readyz succeeds. */
   readySeconds: number;
   /** Until each Release has been reconciled. */
@@ -119,7 +134,13 @@ async function restarted({ restart }: BenchCluster, client: KubeClient): Promise
   const changed = [...after].filter(([id, version]) => before.get(id) !== version);
   for (const [id] of changed.slice(0, 5)) say(`rewritten: ${id}`);
   const { residentMiB } = await processUse(controller.pid);
-  return { readySeconds, settledSeconds, rewritten: changed.length, residentMiB: rounded(residentMiB, 0) };
+  return {
+    controller,
+    readySeconds,
+    settledSeconds,
+    rewritten: changed.length,
+    residentMiB: rounded(residentMiB, 0),
+  };
 }
 
 function doneReconciles(metrics: string): number {
