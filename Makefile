@@ -21,7 +21,7 @@ help:
 	  awk -v names='$(BENCHMARKS:bench-%=%)' '{ print } $$2 == "bench" { fflush(); fold = "fold -s -w 90 | sed \"s/^/                            /\""; print names | fold; close(fold) }'
 
 #: Start here
-demo: install build ## a shop applied on a real Kubernetes, live (KEEP=1 leaves it running, PINNED=1 takes nothing from conda-forge)
+demo: install build ## waves, a rollback and a promotion on a real Kubernetes, live (KEEP=1 leaves it running, PINNED=1 takes nothing from conda-forge)
 	@node test/demo/demo.ts $(DEMO_FLAGS)
 
 demo-fleet: install build ## a version rolled out to 40 Releases in waves, and a bad one that is stopped

@@ -1,34 +1,51 @@
 import { once } from 'node:events';
+import { mkdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import colors from 'picocolors';
 import { Observer } from './observer.ts';
 import { prepareCluster } from './prepare.ts';
+import { servePipeline, showPromotion } from './promotion.ts';
+import { showRollback } from './rollback.ts';
 import { Rollout } from './rollout.ts';
 import { ROOT, runDemo, showCommand, type Stage } from './run.ts';
 import { readShop, SHOP_FOLDER, type ShopObject } from './shop.ts';
-import { showTrouble } from './trouble.ts';
-import { showWebhook } from './webhook.ts';
 
 // `make demo`: deploys the example shop as a Release to a real Kubernetes control plane, in gated waves. Then
-// a service breaks, and the demo shows what is blocked, why, and how to fix it. Exits with 0 if everything is
-// healthy in the end.
+// a version with a broken service is rolled back, and a good commit is promoted while a bad one stays in staging.
+// Exits with 0 if all three have happened.
 
 /** Maximum time until the Release is ready; it usually takes about 20 s on two cores. */
 const ROLLOUT_LIMIT_MS = 180_000;
 
+const INSTALL = [
+  'convoy',
+  'install',
+  '--grant',
+  'cluster-admin',
+  '--controller-arg=--allow-loopback-sources',
+];
 const APPLY = ['convoy', 'apply', 'shop', '-f', SHOP_FOLDER];
 
 const objects = await readShop(ROOT);
 
 async function show(stage: Stage): Promise<void> {
-  const { screen } = stage;
-  await screen.step('a disk, and delays for pods', () => prepareCluster(stage.kubectl));
-  await showCommand(stage, 'convoy', 'install', '--grant', 'cluster-admin');
-  await bringUp(stage, objects);
-  await showWebhook(stage);
-  await showTrouble(stage);
-
-  await showCommand(stage, 'convoy', 'release', 'status', 'shop');
-  screen.line(`\n${colors.green('✔')} ${colors.bold('all healthy')} after ${screen.elapsed}`);
+  const { screen, kubectl, info } = stage;
+  await screen.step('a disk, and delays for pods', () => prepareCluster(kubectl));
+  await showCommand(stage, ...INSTALL);
+  // The folder of the cluster is removed with it, however the demo ends.
+  const folder = join(dirname(info.kubeconfig), 'demo');
+  await mkdir(folder);
+  const pipeline = await servePipeline(folder);
+  try {
+    // The stages get their first commit while the shop arrives.
+    await kubectl.output('apply', '-f', pipeline.manifest);
+    await bringUp(stage, objects);
+    await showRollback(stage, folder);
+    await showPromotion(stage, pipeline);
+  } finally {
+    await pipeline.server.stop();
+  }
+  screen.line(`\n${colors.green('✔')} ${colors.bold('the demo has succeeded')} after ${screen.elapsed}`);
 }
 
 async function bringUp(
@@ -39,7 +56,9 @@ async function bringUp(
   const watched = objects.map(({ object }) => object);
   const observer = await Observer.start(info.kubeconfig, watched, {
     object: (object, isNew) => rollout.seeObject(object, isNew),
-    release: (release) => rollout.seeRelease(release),
+    release: (release) => {
+      if (release.metadata.name === 'shop') rollout.seeRelease(release);
+    },
     fault: (error) => screen.line(colors.yellow(`  a watch failed and is retried: ${String(error)}`)),
   });
   screen.line(colors.bold(`\n$ kubectl ${APPLY.join(' ')}\n`));

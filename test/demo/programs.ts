@@ -39,25 +39,13 @@ export class Kubectl {
   }
 
   /**
-   * Runs a command that the API server has to reject, and returns the message.
-   * @throws if it is accepted
-   */
-  async rejection(...args: string[]): Promise<string> {
-    const accepted = await run(this.#path, args, this.#options).catch((error: unknown) =>
-      this.#stderrOf(error),
-    );
-    if (typeof accepted === 'string') return accepted;
-    throw new Error(`kubectl ${args.join(' ')} was not rejected: ${accepted.stdout.trimEnd()}`);
-  }
-
-  /**
    * Runs kubectl with its output on the terminal.
-   * @throws if it fails
+   * @throws if it ends with another code
    */
-  async show(...args: string[]): Promise<void> {
+  async show(args: readonly string[], { exitCode = 0 } = {}): Promise<void> {
     const child = spawn(this.#path, args, { ...this.#options, stdio: ['ignore', 'inherit', 'inherit'] });
     const [code] = (await once(child, 'exit')) as [number | null];
-    if (code !== 0) throw new Error(`kubectl ${args.join(' ')} ended with code ${String(code)}`);
+    if (code !== exitCode) throw new Error(`kubectl ${args.join(' ')} ended with code ${String(code)}`);
   }
 
   /** What kubectl has written about its failure. @throws if the demo was interrupted */

@@ -79,7 +79,7 @@ async function startCluster(screen: Screen, cluster: DemoCluster): Promise<Clust
 export async function showCommand({ screen, kubectl }: Stage, ...args: string[]): Promise<void> {
   const shown = args.map((word) => (word.includes(' ') ? `"${word}"` : word)).join(' ');
   screen.line(colors.bold(`\n$ kubectl ${shown}\n`));
-  await kubectl.show(...args);
+  await kubectl.show(args);
 }
 
 async function leaveRunning(

@@ -24,11 +24,12 @@ async function startDemo(): Promise<Demo> {
   onTestFinished(() => rm(folder, { recursive: true }));
   const child = spawn(...tied(process.execPath, [DEMO]), {
     env: { ...process.env, TMPDIR: folder, NO_COLOR: '1', KEEP: '' },
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
   onTestFinished(() => void child.kill('SIGKILL'));
   let output = '';
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => (output += text));
   return {
     process: child,
     folder,
@@ -80,36 +81,27 @@ async function expectNothingLeft(demo: Demo): Promise<void> {
 }
 
 it(
-  'The demo brings up the shop, shows each object as it appears and becomes ready, and leaves nothing behind',
+  'The demo brings up the shop in waves, rolls a version back, promotes a commit, and leaves nothing behind',
   async () => {
     const demo = await startDemo();
     const history = whenItSays(demo, '$ kubectl convoy install').then(() =>
-      deploymentHistory(demo.folder, whenItSays(demo, 'all healthy after')),
+      deploymentHistory(demo.folder, whenItSays(demo, 'has succeeded after')),
     );
     expect(await demo.code, demo.output()).toBe(0);
     expectFrontendHeld(await history);
     const output = demo.output();
-    expect(output).toMatch(/\$ kubectl convoy install --grant cluster-admin\n[^]*\nConvoy works\.\n/);
+    expect(output).toMatch(/\$ kubectl convoy install --grant cluster-admin .*\n[^]*\nConvoy works\.\n/);
     expect(output).toContain('$ kubectl convoy apply shop -f manifests/examples/shop\n');
     expect(output).toContain('Release shop in default is ready: 35 objects in 5 waves');
     expect(output).toContain('35 of 35 objects, 9 of 9 workloads ready');
     expect(output).toMatch(/\+ ProductCatalog +shop\/winter/);
     expect(output).toMatch(/✔ StatefulSet +shop\/database {2}1\/1 ready/);
     expect(inOrder(output, WAVES)).toEqual(WAVES);
-    expect(output).toMatch(
-      /an invalid Release is rejected.*\n.*denied the request: spec\.source\.inline:6: /,
-    );
-    expect(output).toMatch(/label configmap database convoy.*\n.*convoy\.kumodo\.io\/sync-wave=1/);
-    expect(output).toContain('the frontend still runs 7.3.0');
-    expect(output).toMatch(
-      /\$ kubectl convoy release why shop\n+Release shop in default: Waiting [^\n]+\n *Wave 4 starts/,
-    );
-    expect(output).toMatch(
-      /apps\/Deployment payment in shop[^]*CrashLoopBackOff[^]*kubectl -n shop logs payment-/,
-    );
-    expect(output).toContain('the frontend runs 7.4.0');
-    expect(output).toMatch(/\$ kubectl convoy release status shop\n+Release shop in default: ready/);
-    expect(output.trimEnd()).toMatch(/✔ all healthy after .*s$/);
+    expect(output).toMatch(/error: .* of shop in default has failed\n[^]*now: it was rolled back/);
+    expect(output).toMatch(/wave never began .*frontend:7\.3\.0\n/);
+    expect(output).toContain('so production runs 3.2.0');
+    expect(output).toMatch(/\$ kubectl convoy release stages production\n[^]*Update the payment library/);
+    expect(output.trimEnd()).toMatch(/✔ the demo has succeeded after .*s$/);
     await expectNothingLeft(demo);
   },
   LIMIT_MS,

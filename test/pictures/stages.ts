@@ -6,6 +6,7 @@ import { CertificateAuthority } from '../controlplane/certificates.ts';
 import type { Cluster } from '../controlplane/cluster.ts';
 import { GitServer } from '../sources/gitServer.ts';
 import { Repository } from '../sources/repository.ts';
+import { type CheckoutCommit, commitCheckout } from '../support/checkout.ts';
 import { createRelease, waitForReady } from '../support/releases.ts';
 
 const NAMESPACE = 'checkout';
@@ -21,21 +22,22 @@ export async function withStages(cluster: Cluster, look: () => Promise<void>): P
   const repository = await Repository.createIn(folder);
   await repository.git('config', 'author.name', 'payments');
   const server = await GitServer.start(folder, { ca, atEnd: () => undefined });
+  const push = (commit: CheckoutCommit): Promise<string> => commitCheckout(repository, STAGES, commit);
   const until = (name: Stage, reason: string): Promise<unknown> =>
     waitForReady(cluster.api, { namespace: NAMESPACE, name }, reason, LIMIT_MS);
   try {
     await cluster.kubectl('create', 'namespace', NAMESPACE);
     const secret = { metadata: { name: 'git' }, stringData: { 'ca.crt': ca.pem } };
     await cluster.api.must('POST', `/api/v1/namespaces/${NAMESPACE}/secrets`, secret);
-    await push(repository, 'Remember the last address', '3.1.0');
+    await push({ subject: 'Remember the last address', tag: '3.1.0' });
     for (const name of STAGES)
       await createRelease(cluster.api, { namespace: NAMESPACE, name, spec: specOf(name, server.url) });
     await until('production', 'Applied');
     const manual = JSON.stringify({ spec: { syncPolicy: { mode: 'Manual' } } });
     await cluster.kubectl('patch', 'release/production', '-n', NAMESPACE, '--type=merge', '-p', manual);
-    await push(repository, 'Offer payment by invoice', '3.2.0');
+    await push({ subject: 'Offer payment by invoice', tag: '3.2.0' });
     await until('production', 'WaitingForSync');
-    await push(repository, 'Update the payment library', '3.2.1', { 'convoy.kumodo.io/test-fail': 'crash' });
+    await push({ subject: 'Update the payment library', tag: '3.2.1', crashes: true });
     await until('dev', 'RolledBack');
     await look();
   } finally {
@@ -54,16 +56,4 @@ function specOf(stage: Stage, server: string): ReleaseSpec {
     failurePolicy: { rollback: 'OnReleaseFailure' },
     ...(before && { syncPolicy: { promoteFrom: [{ name: before }] } }),
   };
-}
-
-async function push(repository: Repository, subject: string, tag: string, annotations = {}): Promise<void> {
-  const files = STAGES.map((stage) => {
-    const labels = { app: `checkout-${stage}` };
-    const containers = [{ name: 'checkout', image: `registry.example.com/checkout:${tag}` }];
-    const template = { metadata: { labels, annotations }, spec: { containers } };
-    const spec = { selector: { matchLabels: labels }, template };
-    const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: labels.app }, spec };
-    return [`${stage}/checkout.yaml`, JSON.stringify(deployment)] as const;
-  });
-  await repository.commit(Object.fromEntries(files), subject);
 }

@@ -4,7 +4,7 @@ import type { ReleaseSpec } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { ApiObject } from '../controlplane/apiAccess.ts';
 import type { Cluster } from '../controlplane/cluster.ts';
-import { untilCrash } from '../demo/crash.ts';
+import { untilCrash } from './crash.ts';
 import { prepareCluster } from '../demo/prepare.ts';
 import { Kubectl } from '../demo/programs.ts';
 import { SHOP_FOLDER, SHOP_RELEASE } from '../demo/shop.ts';
