@@ -23,7 +23,7 @@ const SOURCES: readonly (readonly [string, () => Promise<string[]>])[] = [
     async () => {
       const clone = await outsideFolder();
       await asUser(clone, 'git', 'clone', ROOT, '.');
-      return [join(clone, (await asUser(clone, 'npm', 'pack', '--silent')).trim())];
+      return ['--ignore-scripts', join(clone, (await asUser(clone, 'npm', 'pack', '--silent')).trim())];
     },
   ],
   ['a git URL', () => Promise.resolve(['--allow-git=root', `--allow-scripts=${GIT_URL}`, GIT_URL])],

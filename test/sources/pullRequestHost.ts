@@ -115,14 +115,24 @@ export class PullRequestHost {
   }
 }
 
-/** One host for the file, which is empty before each test. Call it before a controller starts, so that this trusts it. */
-export async function usePullRequestHost(): Promise<PullRequestHost> {
-  const folder = await mkdtemp(join(tmpdir(), 'convoy-ca-'));
-  const authority = await CertificateAuthority.create(folder);
+/** A program trusts it if SSL_CERT_DIR names the folder of its authority. */
+export async function startPullRequestHost() {
+  const authorityFolder = await mkdtemp(join(tmpdir(), 'convoy-ca-'));
+  const authority = await CertificateAuthority.create(authorityFolder);
   const server = createServer(await authority.issueServer([], ['127.0.0.1']));
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const host = new PullRequestHost(server);
-  vi.stubEnv('SSL_CERT_DIR', folder);
+  const stop = async (): Promise<void> => {
+    server.closeAllConnections();
+    server.close();
+    await rm(authorityFolder, { recursive: true });
+  };
+  return { host: new PullRequestHost(server), authorityFolder, stop };
+}
+
+/** One host for the file, which is empty before each test. Call it before a controller starts, so that this trusts it. */
+export async function usePullRequestHost(): Promise<PullRequestHost> {
+  const { host, authorityFolder, stop } = await startPullRequestHost();
+  vi.stubEnv('SSL_CERT_DIR', authorityFolder);
   beforeEach(() => {
     host.pulls.clear();
     host.requests.length = 0;
@@ -131,9 +141,7 @@ export async function usePullRequestHost(): Promise<PullRequestHost> {
   });
   afterAll(async () => {
     vi.unstubAllEnvs();
-    server.closeAllConnections();
-    server.close();
-    await rm(folder, { recursive: true });
+    await stop();
   });
   return host;
 }

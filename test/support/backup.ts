@@ -123,9 +123,11 @@ export async function restore(
       } = object;
       const path = pathOf({ apiVersion, namespace, plural });
       if ((await plane.api.request('GET', `${path}/${name}`)).status === 200) continue;
-      created.push(
-        (await plane.api.must('POST', `${path}?fieldManager=velero`, asRestored(object))) as KubeObject,
-      );
+      const creation = await plane.api.request('POST', `${path}?fieldManager=velero`, asRestored(object));
+      // A controller was quicker, as with the ServiceAccount default of a new namespace. Velero keeps that object too.
+      if (creation.status === 409) continue;
+      if (creation.status >= 400) throw new Error(`POST ${path}: ${JSON.stringify(creation.body)}`);
+      created.push(creation.body as KubeObject);
       const { status, body } = await plane.api.request('PATCH', `${path}/${name}`, {
         metadata: { managedFields },
       });

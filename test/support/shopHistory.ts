@@ -38,7 +38,7 @@ export async function deploymentHistory(folder: string, end: Promise<unknown>): 
 }
 
 /**
- * Expects that the frontend did not exist before each service was available, and that it had no new version while the
+ * Expects that the frontend did not exist before each service was available, and that it never got the version in which the
  * payment service crashed, whatever the demo printed.
  */
 export function expectFrontendHeld(states: readonly ApiObject[]): void {
@@ -49,8 +49,8 @@ export function expectFrontendHeld(states: readonly ApiObject[]): void {
 
   const broken = first('payment', (state) => failureOf(state) === 'crash');
   const fixed = first('payment', (state) => failureOf(state) === undefined && isAvailable(state), broken);
-  const renewed = first('frontend', (state) => imageOf(state).endsWith(':7.4.0'));
-  expectOrder(frontend, broken, fixed, renewed);
+  expectOrder(frontend, broken, fixed);
+  expect(first('frontend', (state) => imageOf(state).endsWith(':7.4.0'))).toBe(-1);
 }
 
 function expectOrder(...indices: number[]): void {

@@ -1,13 +1,14 @@
 // The recording of format 8 has no version that hangs. So these tests give a status the shape that format 8 has stored for one.
 import { expect, test } from 'vitest';
 import { FORMAT } from '../../../api/format.ts';
-import type { Release } from '../../../api/release.ts';
+import type { Release, ReleaseSpec } from '../../../api/release.ts';
 import { readyMessage, releasesPath } from '../../support/releases.ts';
 import { sourceOf } from '../../support/wavedObjects.ts';
 import { BALANCER, BEHIND_GATE, settings, workload } from '../controller/defaultObjects.ts';
 import { condition, useReleases } from '../controller/fixture.ts';
 import { hook, hookStates } from '../controller/hookObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
+import { LONG_ONLY, someOf } from '../../support/size.ts';
 
 const releases = useReleases(['--concurrency=4']);
 const { cluster } = releases;
@@ -35,11 +36,13 @@ const endWait = () =>
 const removeFinalizer = () =>
   kubectl('patch', 'service/outside', '--type=merge', '-p', '{"metadata":{"finalizers":null}}');
 
-test.each([
+const HUNG = [
   ['a hook', { lifecycleHooks: { postSync: [hook('check')] } }, [settings('old')], 'the postSync hook check'],
   ['a prune', { syncPolicy: { prune: { orphaned: true, after: 'Healthy' } } }, [], 'the prune'],
   ['a wave', {}, [settings('old', '2', BEHIND_GATE)], 'the rest of this version'],
-])(
+] satisfies [string, Partial<ReleaseSpec>, object[], string][];
+
+test.each(someOf(HUNG, { short: 1, long: HUNG.length }))(
   'The upgrade does not finish %s that had hung, and a sync request does',
   async (_, spec, objects, what) => {
     await releases.create({ source: { inline: sourceOf(settings('old')) } });
@@ -84,7 +87,7 @@ test('What has left the source before the upgrade stays, and so does what kubect
   expect(await kubectl('get', 'deployment/web', '-o', 'jsonpath={..env[*].name}')).toBe('BEFORE');
 });
 
-test('The upgrade replaces no stuck pod of a pin, and a sync request does', async () => {
+test('The upgrade replaces no stuck pod of a pin, and a sync request does', LONG_ONLY, async () => {
   const pod = () => kubectl('get', 'pods', '-o', 'jsonpath={.items[*].spec.containers[0].image}');
   await releases.create({ source: { inline: sourceOf(workload('db', { kind: 'StatefulSet' })) } });
   await releases.ready('Applied');

@@ -1,6 +1,6 @@
 // An action applies what its dialog has last listed, or nothing, however its source moves.
 import { setTimeout as elapse } from 'node:timers/promises';
-import type { Locator } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import type { Source } from '../../../api/release.ts';
 import { FLUX_LAYER, pushArtifact } from '../../sources/artifact.ts';
@@ -11,15 +11,20 @@ import { serveRepository } from '../../sources/servedRepository.ts';
 import { tarGzOf } from '../../support/archive.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { NAME, useReleases } from '../controller/fixture.ts';
+import { SET, useSet } from '../controller/sets/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { dialogOf, usePages } from './browser.ts';
 
 const releases = useReleases(['--allow-loopback-sources']);
+const set = useSet(releases);
 const registry = useRegistry();
 const pages = usePages(useConvoy(releases.cluster));
 
 /** Each version has the ConfigMap `kept`, and one with its own name. */
-const manifestsOf = (name: string) => `${configMapYaml('kept')}---\n${configMapYaml(name)}`;
+const manifestsOf = (name: string) =>
+  `${configMapYaml('kept${suffix:=}')}---\n${configMapYaml(`${name}\${suffix:=}`)}`;
+
+const PLAIN = { variables: { suffix: '' } };
 
 type Movable = () => Promise<{ source: Source; publish: (name: string) => Promise<unknown> }>;
 
@@ -57,7 +62,7 @@ async function created(): Promise<string[]> {
       ? (objectRef.name ?? [])
       : [],
   );
-  return [...new Set(names)].filter((name) => name !== 'kept');
+  return [...new Set(names)].filter((name) => !name.startsWith('kept'));
 }
 
 async function open(label: RegExp): Promise<Locator> {
@@ -78,7 +83,7 @@ describe.for(Object.entries(SOURCES))('With a source of %s', ([, movable]) => {
   test.for(ACTIONS)('%s applies only what it has last listed', async ([label, prepare]) => {
     const { source, publish } = await movable();
     await publish('first');
-    await releases.create({ source, interval: '1h' });
+    await releases.create({ source, content: PLAIN, interval: '1h' });
     await releases.ready('Applied');
     await prepare();
 
@@ -112,10 +117,84 @@ describe.for(Object.entries(SOURCES))('With a source of %s', ([, movable]) => {
   });
 });
 
+/** Staging has the version `before`, and prod waits for an approval. From then on, the set fetches only for a command. */
+async function setThatWaits({ source, publish }: Awaited<ReturnType<Movable>>): Promise<Page> {
+  await publish('first');
+  await set.create({
+    interval: '1s',
+    generators: [{ as: 'env', list: [{ name: 'staging' }, { name: 'prod' }] }],
+    application: "'web'",
+    template: {
+      metadata: { name: '<< env.name >>', labels: { 'convoy.kumodo.io/account': '<< env.name >>' } },
+      spec: { source, content: { variables: { suffix: '-<< env.name >>' } } },
+    },
+    fleet: {
+      ownAccounts: ['staging'],
+      canary: { soak: '1s' },
+      waves: [{ soak: '1s', approval: 'Required' }],
+    },
+  });
+  await set.until('ReleasesReady');
+  await publish('before');
+  await set.until('Progressing');
+  await set.edit({ interval: '1h' });
+  const dashboard = await pages.start(['-n', releases.namespace]);
+  const page = await pages.open(dashboard.url);
+  await page.goto(`${dashboard.origin}/sets/${releases.namespace}/${SET}`);
+  await page.getByRole('button', { name: /^Approve/ }).waitFor();
+  return page;
+}
+
+async function confirm(dialog: Locator): Promise<void> {
+  await dialog.getByLabel(/^Reason/).fill('a test');
+  await dialog.locator('button.main').click();
+}
+
+const inProd = async () => (await created()).filter((name) => name.endsWith('-prod'));
+
+// A set refuses an HTTP source that can move.
+describe.for(['Git', 'OCI'])('With a set from %s', (kind) => {
+  const movable = SOURCES[kind] as Movable;
+
+  test('Approve lets only the listed version into prod', async () => {
+    const moving = await movable();
+    const dialog = await dialogOf(await setThatWaits(moving), /^Approve/);
+    await moving.publish('meanwhile');
+    await confirm(dialog);
+    await expect.poll(inProd, { timeout: 30_000 }).toEqual(['first-prod', 'before-prod']);
+  });
+
+  test('Update now is refused if the source has moved', async () => {
+    const moving = await movable();
+    const dialog = await dialogOf(await setThatWaits(moving), /^Update now/);
+    await moving.publish('meanwhile');
+    await confirm(dialog);
+    await dialog.getByRole('alert').waitFor();
+    expect(await inProd()).toEqual(['first-prod']);
+  });
+
+  test('Go back brings the earlier version, and Resume is refused if the source has moved', async () => {
+    const moving = await movable();
+    const page = await setThatWaits(moving);
+    const back = await dialogOf(page, /^Go back/);
+    await moving.publish('meanwhile');
+    await confirm(back);
+    await back.waitFor({ state: 'detached' });
+    await expect.poll(() => releases.dataOf('before-staging'), { timeout: 30_000 }).toBeUndefined();
+    expect(await releases.dataOf('first-staging')).toBeDefined();
+
+    const resume = await dialogOf(page, /^Resume/);
+    await moving.publish('later');
+    await confirm(resume);
+    await resume.getByRole('alert').waitFor();
+    expect((await created()).sort()).toEqual(['before-staging', 'first-prod', 'first-staging']);
+  });
+});
+
 test('A sync of a source that was reverted before its next poll changes nothing', async () => {
   const { source, publish } = await (SOURCES['HTTP'] as Movable)();
   await publish('first');
-  await releases.create({ source, interval: '1h' });
+  await releases.create({ source, content: PLAIN, interval: '1h' });
   await releases.ready('Applied');
   await releases.patch({ spec: { interval: '1s', syncPolicy: { mode: 'Manual' } } });
   await publish('bad');

@@ -13,6 +13,7 @@ import { configMapYaml } from '../../support/releases.ts';
 import { useOwnCluster } from '../../controlplane/fixture.ts';
 import { releasesOn } from '../controller/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const releases = releasesOn(useOwnCluster(), ['--allow-loopback-sources']);
 const registry = useRegistry();
@@ -92,7 +93,7 @@ test('Secrets encrypted with SOPS', async ({ task }) => {
   expect(await releases.find('secrets/from-yaml')).toBeDefined();
 });
 
-test('Staging before production', async ({ task }) => {
+test('Staging before production', LONG_ONLY, async ({ task }) => {
   const files = ['staging', 'production'].map(
     (name) => [`overlays/${name}/a.yaml`, configMapYaml(name)] as const,
   );

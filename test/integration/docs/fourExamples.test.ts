@@ -6,6 +6,7 @@ import { blocksIn, readPage, ROOT, yamlIn } from '../../support/pages.ts';
 import { Releases } from '../controller/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { expectRecorded } from './recorded.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const admission = useTourCluster();
 const releases = new Releases(admission.cluster, () => admission.namespace);
@@ -24,21 +25,25 @@ async function run(words: string, code = 0): Promise<string> {
   return printed.replaceAll(releases.namespace, 'default').replaceAll(`${ROOT}/`, '');
 }
 
-test('`waves status` shows the closed gate, and a forced sync starts the rollout again', async () => {
-  const held = 'metadata: {labels: {app: database}, annotations: {convoy.kumodo.io/test-fail: unready}}';
-  const hello = readPage('manifests/examples/hello.yaml').replace(
-    'metadata: {labels: {app: database}}',
-    held,
-  );
-  await admission.apply(parse(hello) as object);
-  await expectRecorded('examples/waves-status', () => run('waves status'));
+test(
+  '`waves status` shows the closed gate, and a forced sync starts the rollout again',
+  LONG_ONLY,
+  async () => {
+    const held = 'metadata: {labels: {app: database}, annotations: {convoy.kumodo.io/test-fail: unready}}';
+    const hello = readPage('manifests/examples/hello.yaml').replace(
+      'metadata: {labels: {app: database}}',
+      held,
+    );
+    await admission.apply(parse(hello) as object);
+    await expectRecorded('examples/waves-status', () => run('waves status'));
 
-  await releases.healPod();
-  await releases.ready('Applied', 'hello');
-  // The lines between these depend on timing.
-  const lines = (await run('--force')).trimEnd().split('\n');
-  await expectRecorded('examples/sync-force', () => Promise.resolve(`${lines[0]}\n…\n${lines.at(-1)}\n`));
-});
+    await releases.healPod();
+    await releases.ready('Applied', 'hello');
+    // The lines between these depend on timing.
+    const lines = (await run('--force')).trimEnd().split('\n');
+    await expectRecorded('examples/sync-force', () => Promise.resolve(`${lines[0]}\n…\n${lines.at(-1)}\n`));
+  },
+);
 
 test('An object gets its wave from the mutating webhook', async () => {
   const [fragment, object] = yamlIn(PAGE).map(({ text }) => parse(text) as object);

@@ -25,9 +25,11 @@ function comparable(text: string): string {
   return CHANGING.reduce((rest, pattern) => rest.replaceAll(pattern, '…'), text).replaceAll(/ +/g, ' ');
 }
 
+export const IS_RECORDING = process.env['RECORD'] === '1';
+
 /** Waits until a command prints what the docs show. With `RECORD=1`, it stores what the command prints instead. */
 export async function expectRecorded(name: string, print: () => Promise<string>): Promise<void> {
-  if (process.env['RECORD'] === '1') await record(name, print);
+  if (IS_RECORDING) await record(name, print);
   const message = `the output ${name} has changed; see "Output in the docs" in docs/development/testing.md`;
   await expect
     .poll(async () => comparable(await print()), { message, interval: 500 })

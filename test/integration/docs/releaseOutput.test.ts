@@ -15,11 +15,12 @@ import { FileServer } from '../../sources/fileServer.ts';
 import { useOwnController } from '../../support/useController.ts';
 import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../support/wavedObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
-import { expectRecorded } from './recorded.ts';
+import { expectRecorded, IS_RECORDING } from './recorded.ts';
 import { defineKind } from '../../support/customKinds.ts';
 import { chartArchive, hookObject } from '../../sources/chart.ts';
 import { oneSignal } from '../../prometheus/fake.ts';
 import { useFakePrometheus } from '../../prometheus/useFake.ts';
+import { someOf } from '../../support/size.ts';
 import { createPolicy, denyFor } from '../../support/policies.ts';
 
 const cluster = useCluster();
@@ -262,7 +263,9 @@ async function print(verb: string, ...flags: string[]): Promise<string> {
 
 const why = () => print('why');
 
-test.each(Object.keys(CAUSES) as ProblemReason[])(
+const REASONS = Object.keys(CAUSES) as ProblemReason[];
+
+test.each(someOf(REASONS, { short: IS_RECORDING ? REASONS.length : 8, long: REASONS.length }))(
   'The On-call page %s shows what `release why` prints',
   async (reason) => {
     await CAUSES[reason]();

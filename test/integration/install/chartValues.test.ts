@@ -9,6 +9,7 @@ import { writeChart } from '../../../tools/chart/chart.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { manifestsFolder, NEEDS_DATA } from '../../support/manifests.ts';
 import { folderWith } from '../apply/fixture.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -65,42 +66,46 @@ async function accepted(objects: KubeObject[]): Promise<string[]> {
     .split('\n');
 }
 
-test('With all values for pods and networks, the chart passes helm lint and the API server', async () => {
-  expect(await helm(['lint', '--strict'], ALL)).toContain('0 chart(s) failed');
-  const [deployments, policies] = [await rendered('Deployment', ALL), await rendered('NetworkPolicy', ALL)];
-  expect(await accepted([...deployments, ...policies])).toHaveLength(6);
-  for (const { metadata, spec } of deployments)
-    expect(spec).toMatchObject({
-      template: {
-        metadata: {
-          labels: { team: 'platform', cost: '42', 'app.kubernetes.io/name': metadata.name },
-          annotations: { 'example.com/inject': 'false' },
-        },
-        spec: {
-          ...(metadata.name === 'convoy-webhook' && {
-            hostNetwork: true,
-            dnsPolicy: 'ClusterFirstWithHostNet',
-          }),
-          priorityClassName: PROGRAM.priorityClassName,
-          topologySpreadConstraints: PROGRAM.topologySpreadConstraints,
-          affinity: { ...PROGRAM.affinity, nodeAffinity: {}, podAntiAffinity: {} },
-          containers: [
-            {
-              resources: {
-                requests: { cpu: 1, memory: expect.stringMatching(/^\d+Mi$/) as string },
-                limits: { memory: '2Gi' },
+test(
+  'With all values for pods and networks, the chart passes helm lint and the API server',
+  LONG_ONLY,
+  async () => {
+    expect(await helm(['lint', '--strict'], ALL)).toContain('0 chart(s) failed');
+    const [deployments, policies] = [await rendered('Deployment', ALL), await rendered('NetworkPolicy', ALL)];
+    expect(await accepted([...deployments, ...policies])).toHaveLength(6);
+    for (const { metadata, spec } of deployments)
+      expect(spec).toMatchObject({
+        template: {
+          metadata: {
+            labels: { team: 'platform', cost: '42', 'app.kubernetes.io/name': metadata.name },
+            annotations: { 'example.com/inject': 'false' },
+          },
+          spec: {
+            ...(metadata.name === 'convoy-webhook' && {
+              hostNetwork: true,
+              dnsPolicy: 'ClusterFirstWithHostNet',
+            }),
+            priorityClassName: PROGRAM.priorityClassName,
+            topologySpreadConstraints: PROGRAM.topologySpreadConstraints,
+            affinity: { ...PROGRAM.affinity, nodeAffinity: {}, podAntiAffinity: {} },
+            containers: [
+              {
+                resources: {
+                  requests: { cpu: 1, memory: expect.stringMatching(/^\d+Mi$/) as string },
+                  limits: { memory: '2Gi' },
+                },
               },
-            },
-          ],
+            ],
+          },
         },
-      },
-    });
-  expect(policies.map(({ spec }) => (spec as { ingress: unknown }).ingress)).toEqual([
-    [{ ports: [{ port: 'http' }, { port: 8081 }, { port: 9090 }] }],
-    [{ ports: [{ port: 'http' }] }],
-    [{ ports: [{ port: 'https' }], from: ALL.networkPolicy.webhookFrom }],
-  ]);
-});
+      });
+    expect(policies.map(({ spec }) => (spec as { ingress: unknown }).ingress)).toEqual([
+      [{ ports: [{ port: 'http' }, { port: 8081 }, { port: 9090 }] }],
+      [{ ports: [{ port: 'http' }] }],
+      [{ ports: [{ port: 'https' }], from: ALL.networkPolicy.webhookFrom }],
+    ]);
+  },
+);
 
 test('The monitors fit the CRD of the Prometheus operator', NEEDS_DATA, async () => {
   await cluster.kubectl('apply', '--server-side', '-f', MONITOR_CRD);

@@ -30,26 +30,30 @@ async function install(
 const breakNeighbor = () =>
   releases.create({ source: { configMap: { name: 'missing' } } }, { name: 'broken' });
 
-test('Without an answer, a ConfigMap goes after the limit, and a claim when a user says so', async () => {
-  await install(ALL, { prune: { orphaned: true } });
-  await breakNeighbor();
-  await releases.inline(sourceOf(own('app')));
-  expect(condition(await releases.untilPruneWaits('the Release broken may want it'), 'Ready')?.status).toBe(
-    'True',
-  );
-  await releases.until(({ status }) => status?.unpruned?.count === 1);
-  expect([await releases.dataOf('spare'), await hasClaim()]).toEqual([undefined, true]);
+test(
+  'Without an answer, a ConfigMap goes after the limit, and a claim when a user says so',
+  LONG_ONLY,
+  async () => {
+    await install(ALL, { prune: { orphaned: true } });
+    await breakNeighbor();
+    await releases.inline(sourceOf(own('app')));
+    expect(condition(await releases.untilPruneWaits('the Release broken may want it'), 'Ready')?.status).toBe(
+      'True',
+    );
+    await releases.until(({ status }) => status?.unpruned?.count === 1);
+    expect([await releases.dataOf('spare'), await hasClaim()]).toEqual([undefined, true]);
 
-  expect((await command('why', 'app')).stdout).toMatch(
-    /PersistentVolumeClaim data .* waits[^]*release prune app/,
-  );
-  const metrics = await (await fetch(`${await releases.controller.url}/metrics`)).text();
-  expect(metrics).toMatch(/^convoy_prune_waiting\{.*PersistentVolumeClaim data.*it has data.*\} 1$/m);
-  expect(await command('prune', 'app', 'cm/app')).toMatchObject({ code: 1 });
-  expect(await command('prune', 'app', '--with-data')).toMatchObject({ code: 0 });
-  expect([await hasClaim(), condition(await releases.get(), 'Pruned')]).toEqual([false, undefined]);
-  await releases.event('Normal', 'PruneConfirmed', 'kubernetes-admin has confirmed');
-});
+    expect((await command('why', 'app')).stdout).toMatch(
+      /PersistentVolumeClaim data .* waits[^]*release prune app/,
+    );
+    const metrics = await (await fetch(`${await releases.controller.url}/metrics`)).text();
+    expect(metrics).toMatch(/^convoy_prune_waiting\{.*PersistentVolumeClaim data.*it has data.*\} 1$/m);
+    expect(await command('prune', 'app', 'cm/app')).toMatchObject({ code: 1 });
+    expect(await command('prune', 'app', '--with-data')).toMatchObject({ code: 0 });
+    expect([await hasClaim(), condition(await releases.get(), 'Pruned')]).toEqual([false, undefined]);
+    await releases.event('Normal', 'PruneConfirmed', 'kubernetes-admin has confirmed');
+  },
+);
 
 test('A confirmation counts once, and needs no sync request in manual mode', LONG_ONLY, async () => {
   await install(ALL, { ...CONFIRMS, mode: 'Manual' });

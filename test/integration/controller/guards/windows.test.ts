@@ -97,20 +97,24 @@ test('A hotfix that waits for a dependency keeps its bypass through later reques
   await expect.poll(() => runningIn(releases)).toBe(2);
 });
 
-test('`apply` exits at once if the window opens after its timeout, waits if it opens before, and takes --bypass', async () => {
-  const apply = (version: number, ...flags: string[]) =>
-    convoy(['apply', 'app', '-f', '-', '-n', releases.namespace, ...flags], { stdin: settings(version) });
-  await createPolicy(releases.cluster.api, releases.namespace, 'short', { windows: [denyFor(3)] });
-  expect(await apply(1)).toMatchObject({ code: 0 });
-  await freeze();
-  for (const { code, stderr } of [await apply(2), await apply(2)]) {
-    expect(code).toBe(1);
-    expect(stderr).toMatch(/does not start before the timeout[^]*it starts at \d{4}-[^]*--bypass/);
-  }
-  expect(await apply(2, '--bypass', '--reason', 'INC-7')).toMatchObject({ code: 0 });
-  expect(await apply(3, '--bypass', '--reason', 'INC-8')).toMatchObject({ code: 0 });
-  expect(await runningIn(releases)).toBe(3);
-});
+test(
+  '`apply` exits at once if the window opens after its timeout, waits if it opens before, and takes --bypass',
+  LONG_ONLY,
+  async () => {
+    const apply = (version: number, ...flags: string[]) =>
+      convoy(['apply', 'app', '-f', '-', '-n', releases.namespace, ...flags], { stdin: settings(version) });
+    await createPolicy(releases.cluster.api, releases.namespace, 'short', { windows: [denyFor(3)] });
+    expect(await apply(1)).toMatchObject({ code: 0 });
+    await freeze();
+    for (const { code, stderr } of [await apply(2), await apply(2)]) {
+      expect(code).toBe(1);
+      expect(stderr).toMatch(/does not start before the timeout[^]*it starts at \d{4}-[^]*--bypass/);
+    }
+    expect(await apply(2, '--bypass', '--reason', 'INC-7')).toMatchObject({ code: 0 });
+    expect(await apply(3, '--bypass', '--reason', 'INC-8')).toMatchObject({ code: 0 });
+    expect(await runningIn(releases)).toBe(3);
+  },
+);
 
 test(
   'A version whose migration runs when the window closes finishes, although the next commit has come',

@@ -98,7 +98,7 @@ describe('A registry', () => {
     clouds.realm = undefined;
   });
 
-  test('gets the fields that the libraries of Google and Microsoft send', async () => {
+  test('gets the fields that the libraries of Google and Microsoft send', LONG_ONLY, async () => {
     const shop = await team({ ...PROVIDERS.Google.annotations, ...PROVIDERS.Azure.annotations });
     const { calls } = clouds.internet;
     const sentSince = (start: number) =>
@@ -148,7 +148,7 @@ describe('A registry', () => {
   });
 });
 
-describe('A Cluster', () => {
+describe('A Cluster', LONG_ONLY, () => {
   const target = useControlPlane({
     kwok: false,
     moreFlags: async (port) => {
@@ -290,7 +290,7 @@ describe('A Cluster', () => {
     },
   );
 
-  test('and a registry get new logins without another connection, fetch or write', LONG_ONLY, async () => {
+  test('and a registry get new logins without another connection, fetch or write', async () => {
     clouds.lifeSeconds = 1;
     const shop = await inCloud('Google');
     const puller = await team(PROVIDERS.AWS.annotations);

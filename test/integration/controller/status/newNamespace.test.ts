@@ -101,7 +101,7 @@ test('Lifecycle hooks are skipped at the takeover of a chart without hooks or ra
   expect((await releases.ready('Applied')).status?.hooks).toMatchObject([{ state: 'Skipped' }]);
 });
 
-test('A lost Release whose post-install hook has failed runs that hook again', async () => {
+test('A lost Release whose post-install hook has failed runs that hook again', LONG_ONLY, async () => {
   const seed = FAILING.replace('pre-install,pre-upgrade', 'post-install').replace('"2"', '"1"');
   await createChart(releases, chartOf(SECRET, WEB, seed));
   const { spec } = await releases.ready('HookFailed');
@@ -307,30 +307,34 @@ test('After a restore that lacks what hooks had made, the Release is not ready u
   ]);
 });
 
-test('After a restore, a second sync request does not drop the hook that waits for health', async () => {
-  const content = { type: 'helm', helm: { postHooksAfter: 'Healthy' } } as const;
-  await createChart(releases, chartOf(WEB, SECRET, RULES), { content });
-  await releases.ready('Applied');
-  const backup = await backUp();
-  await loseNamespace();
-  await restore(cluster, without(backup, 'rules'));
-  await releases.ready('HooksNeeded');
-  await kubectl(
-    'patch deployment web -p {"spec":{"template":{"metadata":{"annotations":{"convoy.kumodo.io/test-fail":"unready"}}}}}',
-  );
-  await releases.until((release) => condition(release, 'Healthy')?.status !== 'True');
-  await releases.requestSync('first');
-  const waiting = await releases.until(({ status }) => status?.hooks?.some(waitsForHealth) === true);
-  await releases.requestSync('second');
-  await releases.until(
-    (release) =>
-      resultOfSync(release, 'second') !== undefined || release.status?.hookSync?.request === 'second',
-  );
-  await kubectl('patch deployment web -p {"spec":{"template":{"metadata":{"annotations":null}}}}');
-  expect((await releases.ready('Applied')).status?.afterRestore).toBeUndefined();
-  expect(await releases.find('configmaps/rules')).toBeDefined();
-  expect(readyMessage(waiting)).toContain('waits until all objects are healthy');
-});
+test(
+  'After a restore, a second sync request does not drop the hook that waits for health',
+  LONG_ONLY,
+  async () => {
+    const content = { type: 'helm', helm: { postHooksAfter: 'Healthy' } } as const;
+    await createChart(releases, chartOf(WEB, SECRET, RULES), { content });
+    await releases.ready('Applied');
+    const backup = await backUp();
+    await loseNamespace();
+    await restore(cluster, without(backup, 'rules'));
+    await releases.ready('HooksNeeded');
+    await kubectl(
+      'patch deployment web -p {"spec":{"template":{"metadata":{"annotations":{"convoy.kumodo.io/test-fail":"unready"}}}}}',
+    );
+    await releases.until((release) => condition(release, 'Healthy')?.status !== 'True');
+    await releases.requestSync('first');
+    const waiting = await releases.until(({ status }) => status?.hooks?.some(waitsForHealth) === true);
+    await releases.requestSync('second');
+    await releases.until(
+      (release) =>
+        resultOfSync(release, 'second') !== undefined || release.status?.hookSync?.request === 'second',
+    );
+    await kubectl('patch deployment web -p {"spec":{"template":{"metadata":{"annotations":null}}}}');
+    expect((await releases.ready('Applied')).status?.afterRestore).toBeUndefined();
+    expect(await releases.find('configmaps/rules')).toBeDefined();
+    expect(readyMessage(waiting)).toContain('waits until all objects are healthy');
+  },
+);
 
 test('After a restore, an object is missed that only the install has made', LONG_ONLY, async () => {
   await createChart(releases, chartOf(WEB, SECRET, RULES));
