@@ -36,7 +36,8 @@ function isOfKubectl(entry: ManagedFields): boolean {
 
 function addedBy(edits: readonly ManagedFields[], live: KubeObject): FieldSet | undefined {
   const fields = partAt(fieldsOf(edits), podSpecPath(live));
-  return fields && minus(fields, appliedBy(live, FIELD_MANAGER)?.fieldsV1 ?? {});
+  const own = appliedBy(live, FIELD_MANAGER)?.fieldsV1;
+  return fields && own && minus(fields, own);
 }
 
 /**

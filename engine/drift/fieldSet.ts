@@ -30,12 +30,15 @@ function stepOf(element: string, isFirst: boolean): string {
   return `[${keys.map(([key, value]) => `${key}=${String(value)}`).join(',')}]`;
 }
 
-/** Removes the members of another set. @returns undefined if the result is empty */
+/**
+ * Removes the members of another set. A manager that has applied an empty map owns only the map, and not the keys that others put into it.
+ * @returns undefined if the result is empty
+ */
 export function minus(set: FieldSet, other: FieldSet): FieldSet | undefined {
-  if (isLeaf(other)) return undefined;
-  if (isLeaf(set)) return Object.hasOwn(other, '.') ? undefined : set;
+  const members: FieldSet = isLeaf(other) ? { '.': {} } : other;
+  if (isLeaf(set)) return Object.hasOwn(members, '.') ? undefined : set;
   const rest = Object.entries(set).flatMap(([element, below]) => {
-    const same = other[element];
+    const same = members[element];
     const left = same === undefined ? below : minus(below, same);
     return left === undefined ? [] : [[element, left] as const];
   });

@@ -36,10 +36,10 @@ test('A default or an edit that contradicts the manifest is removed', async () =
 const withPod = (fields: string) => web().replace('spec: {containers', `spec: {${fields} containers`);
 
 test(
-  'A workload loses its ServiceAccount with the source, also in a pin, unless somebody else has set it',
+  'A workload loses its ServiceAccount with the source, also in a pin, unless a controller has set it',
   LONG_ONLY,
   async () => {
-    for (const name of ['a', 'b', 'c', 'by-hand']) await kubectl('create', 'serviceaccount', name);
+    for (const name of ['a', 'b', 'c', 'injected']) await kubectl('create', 'serviceaccount', name);
     const account = () => field('deployment/web', '.spec.template.spec.serviceAccountName');
     await releases.create({ source: { inline: web() } });
     await releases.ready('Applied');
@@ -55,10 +55,10 @@ test(
     await releases.patch({ spec: { pin: { history: 1 } } });
     await releases.ready('Pinned');
     expect(await account()).toBe('');
-    await kubectl('set', 'serviceaccount', 'deployment/web', 'by-hand');
+    await kubectl('set', 'serviceaccount', 'deployment/web', 'injected', '--field-manager=injector');
     await releases.patch({ spec: { pin: null, source: { inline: web('replicas: 2') } } });
     await releases.ready('Applied');
-    expect(await account()).toBe('by-hand');
+    expect(await account()).toBe('injected');
   },
 );
 
@@ -173,6 +173,30 @@ test('An ignored field is sent until another manager takes it, and keeps its num
     spec: { source: { inline: web('', 'args: [b]') }, syncPolicy: { ignoreFields: [{ paths }] } },
   });
   expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('name the whole list');
+});
+
+test('Ignored fields keep their edits in each later version, also if their maps have no other key', async () => {
+  const source = (version: string) =>
+    `${web('', `args: [${version}], resources: {limits: {cpu: 1}}`)}---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {version: ${version}}}, data: {a: rendered}}`;
+  const ignoreFields = [{ paths: ['/data/a', '/spec/template/spec/containers/*/resources'] }];
+  await releases.create({ source: { inline: source('one') }, syncPolicy: { ignoreFields } });
+  await releases.ready('Applied');
+  await kubectl('patch', 'configmap/a', '-p={"data":{"a":"edited"}}');
+  await kubectl('set', 'resources', 'deployment/web', '--limits=cpu=2');
+  await next(source('two'));
+  await next(source('three'));
+  expect([await releases.dataOf('a'), await field('deployment/web', '..limits.cpu')]).toEqual([
+    { a: 'edited' },
+    '2',
+  ]);
+});
+
+test('Resources that kubectl adds to an empty map of the manifest are drift', LONG_ONLY, async () => {
+  await releases.create({ source: { inline: web('', 'resources: {}') } });
+  await releases.ready('Applied');
+  await kubectl('set', 'resources', 'deployment/web', '--limits=cpu=2');
+  await expect.poll(() => field('deployment/web', '..resources')).toBe('{}');
 });
 
 test('A renamed Service gets the node port of the old one', LONG_ONLY, async () => {

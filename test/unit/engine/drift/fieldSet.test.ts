@@ -27,7 +27,12 @@ test('A union contains exactly the members of both sets', async () => {
 
 test.each<[string, FieldSet, FieldSet, FieldSet | undefined]>([
   ['the same field', { 'f:a': {}, 'f:b': {} }, { 'f:a': {} }, { 'f:b': {} }],
-  ['a field with everything below it', { 'f:a': { 'f:b': {} } }, { 'f:a': {} }, undefined],
+  [
+    'an empty map, but no key in it',
+    { 'f:a': { '.': {}, 'f:b': {} } },
+    { 'f:a': {} },
+    { 'f:a': { 'f:b': {} } },
+  ],
   [
     'a field that the other set lists with its children',
     { 'f:a': {} },
@@ -42,6 +47,18 @@ test.each<[string, FieldSet, FieldSet, FieldSet | undefined]>([
   ],
 ])('A difference removes %s', (_, set, other, rest) => {
   expect(minus(set, other)).toEqual(rest);
+});
+
+test('A difference contains exactly the members that the other set lacks', async () => {
+  await fc.assert(
+    fc.property(SETS, SETS, SETS, (a, b, other) => {
+      const set = union(a, b);
+      const rest = minus(set, other);
+      expect(rest === undefined ? [] : members(rest)).toEqual(
+        members(set).filter((member) => !members(other).includes(member)),
+      );
+    }),
+  );
 });
 
 test('The union of a set with itself is the same set', async () => {
