@@ -3,7 +3,7 @@ import { bench, report } from './measure.ts';
 import { overSlowLink, sideBySide, smallCharts, timesHelm } from './sideBySide.ts';
 
 const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 100);
-const BARS = { install: 0.5, upgrade: 0.33 };
+const BARS = { install: 0.4, upgrade: 0.33 };
 
 await bench(() =>
   onInstallation({}, async (installation) => {
