@@ -28,7 +28,11 @@ export function useAuditedCluster(): Cluster {
 
 /** Starts a separate cluster for a test file that would disturb other tests. */
 export function useOwnCluster(options: ControlPlaneOptions = {}): Cluster & { readonly plane: ControlPlane } {
-  const plane = useControlPlane(options);
+  return clusterWithCrds(useControlPlane(options));
+}
+
+/** Installs the CRDs of Convoy before the tests of a file, on a control plane that the file starts. */
+export function clusterWithCrds(plane: () => ControlPlane): Cluster & { readonly plane: ControlPlane } {
   beforeAll(() => installCrds(join(plane().binDir, 'kubectl'), plane().kubeconfigPath));
   return {
     get plane() {

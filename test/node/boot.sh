@@ -44,7 +44,7 @@ version = 2
   cni.bin_dir = "/usr/lib/cni"
   registry.config_path = "/etc/containerd/hosts"
 END
-for host in example.com ghcr.io "$REGISTRY"; do
+for host in example.com registry.example ghcr.io "$REGISTRY"; do
   mkdir -p "/etc/containerd/hosts/$host"
   printf 'server = "http://10.0.2.100:5000"\n[host]\n' >"/etc/containerd/hosts/$host/hosts.toml"
 done

@@ -7,7 +7,7 @@ import { type ControlPlane, startControlPlane } from '../controlplane/controlPla
 import { PodNetwork } from '../kubelet/podNetwork.ts';
 import { RegistryServer } from '../sources/registryServer.ts';
 import { ensureDisk } from './disk.ts';
-import { pushImages } from './images.ts';
+import { type Commands, pushImages } from './images.ts';
 import { NODE_NAME, SERVER_ADDRESS, startMachine } from './machine.ts';
 
 /** An empty cluster with one real node. */
@@ -20,12 +20,12 @@ export interface NodeCluster {
   stop: () => Promise<void>;
 }
 
-async function startNodeCluster(): Promise<NodeCluster> {
+async function startNodeCluster(images: Commands): Promise<NodeCluster> {
   await using started = new AsyncDisposableStack();
   const system = await ensureDisk((line) => console.log(line));
   const registry = started.adopt(await RegistryServer.start(), (one) => one.stop());
   const plane = started.adopt(await startControlPlane({ kwok: false, podsOf: '*' }), (one) => one.stop());
-  await pushImages(registry.host, join(system, 'busybox'), join(plane.dir, 'images'));
+  await pushImages(registry.host, join(system, 'busybox'), join(plane.dir, 'images'), images);
 
   let exposed = 0;
   const relay = createServer((socket) => {
@@ -58,10 +58,10 @@ async function startNodeCluster(): Promise<NodeCluster> {
   };
 }
 
-/** Runs a cluster with a real node during the tests of a file. */
-export function useNode(): () => NodeCluster {
+/** Runs a cluster with a real node during the tests of a file. @param images those that only this file needs */
+export function useNode(images: Commands = {}): () => NodeCluster {
   let cluster: NodeCluster | undefined;
-  beforeAll(async () => (cluster = await startNodeCluster()));
+  beforeAll(async () => (cluster = await startNodeCluster(images)));
   afterAll(() => cluster?.stop());
   return () => {
     if (cluster === undefined) throw new Error('the node is only available in tests');

@@ -10,8 +10,11 @@ import { digestOf } from '../../api/digest.ts';
 /** Has the programs of busybox, and serves HTTP on port 9898 unless it gets a command. */
 export const BOX = 'example.com/box:1';
 
+/** The command of each image, by its name and tag. */
+export type Commands = Readonly<Record<string, readonly string[]>>;
+
 /** The node asks the registry of the test for the images of their hosts. All have busybox; these are their commands. */
-const COMMANDS = {
+const COMMANDS: Commands = {
   'box:1': ['/podinfo'],
   'stefanprodan/podinfo:6.7.1': ['/podinfo'],
   'pause:1': ['sleep', '999999'],
@@ -24,7 +27,7 @@ wait
 `;
 
 /** @param work an empty folder */
-export async function pushImages(host: string, busybox: string, work: string): Promise<void> {
+export async function pushImages(host: string, busybox: string, work: string, more: Commands): Promise<void> {
   const root = join(work, 'root');
   for (const folder of ['bin', 'www', 'tmp']) await mkdir(join(root, folder), { recursive: true });
   await copyFile(busybox, join(root, 'bin/busybox'));
@@ -34,7 +37,7 @@ export async function pushImages(host: string, busybox: string, work: string): P
   await writeFile(join(root, 'www/index.html'), 'hello\n');
   const { digest, diffId } = await writeLayer(root, work);
   const layer = await readFile(join(work, digest));
-  for (const [name, Cmd] of Object.entries(COMMANDS)) {
+  for (const [name, Cmd] of Object.entries({ ...COMMANDS, ...more })) {
     const config = json({
       ...{ architecture: 'amd64', os: 'linux', config: { Env: ['PATH=/bin'], Cmd } },
       rootfs: { type: 'layers', diff_ids: [`sha256:${diffId}`] },

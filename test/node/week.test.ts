@@ -1,6 +1,6 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Release } from '../../api/release.ts';
-import { installCrds } from '../controlplane/crds.ts';
+import { clusterWithCrds } from '../controlplane/fixture.ts';
 import { condition, Releases } from '../integration/controller/fixture.ts';
 import { useConvoy } from '../integration/plugin/plugin.ts';
 import { GitServer } from '../sources/gitServer.ts';
@@ -11,12 +11,7 @@ import { useNode } from './fixture.ts';
 import { shopWith, VALUES, VOLUME } from './shop.ts';
 
 const node = useNode();
-const cluster = {
-  get kubeconfigPath() {
-    return node().plane.kubeconfigPath;
-  },
-};
-beforeAll(() => installCrds(`${node().plane.binDir}/kubectl`, cluster.kubeconfigPath));
+const cluster = clusterWithCrds(() => node().plane);
 useOwnController(cluster, ['--act-as-controller', '--allow-loopback-sources']);
 const convoy = useConvoy(cluster);
 
