@@ -42,6 +42,27 @@ test.for<[string, (world: World, name: string) => void]>([
     }
 });
 
+test.for<[string, (world: World) => void]>([
+  ['pinned', (world) => (member(world, 'own-0').pinned = '1.0.0')],
+  ['suspended', (world) => (member(world, 'own-0').isSuspended = true)],
+  ['deleted', (world) => world.members.delete('own-0')],
+])('A hotfix pauses if its canary fails after its soak, and is then %s', ([, remove]) => {
+  const world = fleetWith({}, { spec: { waves: [{ approval: 'Required' }] } });
+  world.act('SetVersion', { version: '1.1.0', expedite: true });
+  world.run(5 * MINUTE);
+  world.behaviour = ({ name }) => ({ updateMs: 10_000, report: { serving: name !== 'own-0' } });
+  world.run(MINUTE);
+  remove(world);
+  world.act('Approve', { wave: 1, version: '1.1.0' });
+  end(world);
+  expect(world.updated('1.1.0').filter((name) => name !== 'own-0')).toEqual([]);
+  expect(pause(world)).toMatchObject({ signal: 'Inconclusive', member: 'own/own-0' });
+
+  world.act('Resume');
+  end(world);
+  expect(world.state).toBe('Completed');
+});
+
 test('A resume sends the version on only if the canary was deleted, and then the next wave is the canary', () => {
   const world = fleetWith({ report: { serving: false } });
   world.edit({ version: '1.1.0' });

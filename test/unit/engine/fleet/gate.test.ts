@@ -123,7 +123,9 @@ test(
     const from = world.nowMs;
     world.run(3 * HOUR, () => world.state === 'Paused');
     expect((world.nowMs - from) / MINUTE).toBeCloseTo(60, 0);
-    expect(world.rollout.status?.pause?.message).toBe('wave 0 did not complete within 60m');
+    expect(world.rollout.status?.pause?.message).toBe(
+      'the update of own/own-0 failed: it did not run 1.1.0 within 60m',
+    );
     const { writes } = world;
     world.behaviour = () => ({});
     world.run(7 * 24 * HOUR);
