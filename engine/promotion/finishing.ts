@@ -4,6 +4,7 @@
 // and would leave commit 2 halfway. So a Release with windows keeps commit 2 until its first wave has begun.
 import type { Release, ReleaseStatus } from '../../api/release.ts';
 import { hasRolloutFailed, isWantedVersion, wantedFailure } from '../../api/version.ts';
+import { isRunning } from '../hooks/running.ts';
 import { policyOf } from '../objects/policy.ts';
 import { hasSignals } from '../signals/timing.ts';
 import { takenRevision } from './seen.ts';
@@ -13,7 +14,7 @@ import type { SyncRequest } from '../../api/syncRequest.ts';
 export interface Surroundings {
   hasEarlierStage: boolean;
   hasLaterStage: boolean;
-  /** A policy with windows selects it. That only has to be known while `hasOnlyBegunHooks`. */
+  /** A policy with windows selects it. That only has to be known while `isHalfway`. */
   hasWindows: boolean;
 }
 
@@ -22,7 +23,7 @@ export function mustFinish(
   { hasEarlierStage, hasLaterStage, hasWindows }: Surroundings,
 ): boolean {
   const { spec, status } = release;
-  if (isStartingBypass(release) || (hasWindows && hasOnlyBegunHooks(release))) return true;
+  if (isStartingBypass(release) || (hasWindows && isHalfway(release))) return true;
   if (policyOf(release).isManual) return (hasEarlierStage || hasLaterStage) && isApplyingApproval(release);
   return (hasLaterStage || hasSignals(spec)) && takenRevision(status)?.state === 'Checking';
 }
@@ -30,6 +31,17 @@ export function mustFinish(
 /** A newer revision would end the request of a hotfix that waits for a dependency or a hook. */
 export function isStartingBypass({ status }: Release): boolean {
   return isBeforeWaves(status) && status?.attempt?.isBypassing === true;
+}
+
+/** Whether a preSync hook has started, and no objects have followed. A revert that has replaced the version of that hook waits for its end. */
+export function isHalfway(release: Release): boolean {
+  return hasOnlyBegunHooks(release) || waitsForReplacedHook(release);
+}
+
+function waitsForReplacedHook({ status }: Release): boolean {
+  const { hookSync, hooks = [] } = status ?? {};
+  const isMigrating = hooks.some((hook) => hook.phase === 'preSync' && isRunning(hook));
+  return isMigrating && !isWantedVersion(status, hookSync?.renderRef);
 }
 
 /** Whether a preSync hook of the wanted version has started, and none of its objects is sent yet. */
@@ -48,10 +60,10 @@ export type Windows = 'None' | 'Open' | 'Closed';
  * a closed window could then stop both. A bypass, and a forced sync in an open window, start their version at once.
  */
 export function waitsForHook(release: Release, { bypass, force }: SyncRequest, windows: Windows): boolean {
-  const isRunning =
+  const isAtHook =
     hasOnlyBegunHooks(release) && release.status?.hooks?.some(({ state }) => state === 'Running') === true;
   const startsAtOnce = bypass !== undefined || (force && windows === 'Open');
-  return isRunning && windows !== 'None' && !startsAtOnce;
+  return isAtHook && windows !== 'None' && !startsAtOnce;
 }
 
 function isBeforeWaves(status: ReleaseStatus | undefined): boolean {

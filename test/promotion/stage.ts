@@ -7,7 +7,12 @@ import type { SyncRequest } from '../../api/syncRequest.ts';
 import { defined } from '../../engine/objects/value.ts';
 import { closureOf, type PolicyClosure } from '../../engine/policies/closure.ts';
 import { type Choice, choose, nextChoiceAt, type Situation } from '../../engine/promotion/choose.ts';
-import { hasOnlyBegunHooks, waitsForHook, type Windows } from '../../engine/promotion/finishing.ts';
+import {
+  hasOnlyBegunHooks,
+  isHalfway,
+  waitsForHook,
+  type Windows,
+} from '../../engine/promotion/finishing.ts';
 import { headRevisionOf } from '../../engine/promotion/seen.ts';
 import type { PromotionStage } from '../../engine/promotion/stages.ts';
 import { revertedBy } from '../../engine/promotion/withdrawals.ts';
@@ -235,7 +240,7 @@ export class SimulatedStage {
 
     const head = headRevisionOf(this.release, this.#polled.commit.revision, dateAt(this.#polled.at));
     const { request, choice } = this.#takeRequest(given, now, (one) => {
-      const hasWindows = hasOnlyBegunHooks(this.release) && windows !== 'None';
+      const hasWindows = isHalfway(this.release) && windows !== 'None';
       return this.#choose({ head, stages, hasLaterStage: this.hasLaterStage, hasWindows, request: one });
     });
     const { revision } = choice.taken;

@@ -18,7 +18,7 @@ import { hasOwnRevisions } from '../../../engine/source/place.ts';
 import { digestIn, partsOf, withValuesRevision } from '../../../engine/source/revisions.ts';
 import { fetchAlone, type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipeline/fetch.ts';
 import { defined } from '../../../engine/objects/value.ts';
-import { hasOnlyBegunHooks } from '../../../engine/promotion/finishing.ts';
+import { isHalfway } from '../../../engine/promotion/finishing.ts';
 
 /** The parts by which `fetchWhole` reads `spec.source` and `helm.valuesSource`. */
 export const HEAD_PARTS: readonly string[] = ['source', 'values'];
@@ -47,8 +47,7 @@ export async function fetchChosen(
     stages: await readEarlierStages(run, request),
     hasLaterStage: services.stages.hasLaterStage(release),
     hasWindows:
-      hasOnlyBegunHooks(release) &&
-      (await services.policies.windowsOf(release, services.now, run.signal)) !== 'None',
+      isHalfway(release) && (await services.policies.windowsOf(release, services.now, run.signal)) !== 'None',
     request,
   };
   if (!mayStayBehind(release, around)) {

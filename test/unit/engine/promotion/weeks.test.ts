@@ -48,6 +48,13 @@ test('After a force push and an unpin in a closed window, a stage starts no remo
   expect(violationIn(165_132_766, 'rough', {})).toBeUndefined();
 });
 
+test.each([531_757_238, 531_757_570, 531_758_310])(
+  'A revert that waits for the hook of the version before it is not replaced by the next commit: week %i',
+  (seed) => {
+    expect(violationIn(seed, 'rough', {})).toBeUndefined();
+  },
+);
+
 const withoutWithdrawals = (release: Release): Release => ({
   ...release,
   status: {
