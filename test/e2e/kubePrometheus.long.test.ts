@@ -37,9 +37,13 @@ describe.each(KILLS)(
       const { api } = cluster;
       namespace = await createNamespace(api, 'monitoring-source');
       await createArchive(api, { namespace, name: 'source', folder: manifestsFolder(NAME) });
-      // A simulated pod cannot answer for an APIService.
+      // A simulated pod cannot answer for an APIService, nor write a status as the operator does.
       const annotations = { 'convoy.kumodo.io/health': 'ignore' };
-      const mutations = [{ type: 'annotations' as const, target: { kind: 'APIService' }, annotations }];
+      const mutations = ['APIService', 'Alertmanager', 'Prometheus'].map((kind) => ({
+        type: 'annotations' as const,
+        target: { kind },
+        annotations,
+      }));
       const spec = { source: { configMap: { name: 'source' } }, content: { path: './manifests' }, mutations };
       const audit = await cluster.audit.tail();
       await createRelease(api, { namespace, name: NAME, spec });
