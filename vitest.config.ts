@@ -13,9 +13,12 @@ const areTimesChecked = process.env['CONVOY_TEST_TIMES'] === '1';
 /** Files that only `make test-long` runs. */
 const exclude = sized({ short: ['**/*.long.test.ts'], long: [] });
 
-/** Tests wait more than they compute: more clusters than cores, if the memory is there. */
+/** Tests wait more than they compute, above all the long ones: more clusters than cores, if the memory is there. */
+const MOST_CLUSTERS = sized({ short: 3, long: 6 });
 const clusters =
-  isGiven || areTimesChecked ? 1 : Math.max(2, Math.min(3, Math.floor(totalmem() / BYTES_PER_CLUSTER)));
+  isGiven || areTimesChecked
+    ? 1
+    : Math.max(2, Math.min(MOST_CLUSTERS, Math.floor(totalmem() / BYTES_PER_CLUSTER)));
 
 const waitLimitMs = Math.round(WAIT_LIMIT_MS * slowness());
 /** Ends what hangs. A test waits for several things, and says itself which of them does not come. */
