@@ -14,7 +14,7 @@ const areTimesChecked = process.env['CONVOY_TEST_TIMES'] === '1';
 const exclude = sized({ short: ['**/*.long.test.ts'], long: [] });
 
 /** Tests wait more than they compute, above all the long ones: more clusters than cores, if the memory is there. */
-const MOST_CLUSTERS = sized({ short: 3, long: 6 });
+const MOST_CLUSTERS = sized({ short: 3, long: 4 });
 const clusters =
   isGiven || areTimesChecked
     ? 1
