@@ -59,7 +59,11 @@ function realObjects(): KubeObject[] {
     .filter((object): object is KubeObject => isMap(object) && isMap(object['metadata']))
     // The name of a CRD follows from its spec, so it cannot tell cases apart.
     .filter(({ kind, apiVersion }) => kind !== 'CustomResourceDefinition' && !apiVersion.includes('example'));
-  for (const { metadata } of objects) delete metadata.namespace;
+  for (const { metadata } of objects) {
+    delete metadata.namespace;
+    // kubectl cannot judge its value. Convoy rejects an empty one, like any other that is not allowed.
+    delete metadata.annotations?.['convoy.kumodo.io/health'];
+  }
   return objects;
 }
 
