@@ -29,8 +29,13 @@ async function open(path: string): Promise<Page> {
 
 const linesOf = (page: Page) =>
   page.getByRole('region', { name: 'Members' }).getByRole('listitem').allTextContents();
-const crash = (name: string) =>
-  kubectl('annotate', 'pods', '-l', `app=${name}`, 'convoy.kumodo.io/test-fail=crash', '--overwrite');
+
+async function crash(name: string): Promise<void> {
+  // A member is listed as updated before its pod exists.
+  const pods = `/api/v1/namespaces/${releases.namespace}/pods`;
+  await releases.cluster.api.waitFor(pods, ({ metadata }) => metadata.labels?.['app'] === name);
+  await kubectl('annotate', 'pods', '-l', `app=${name}`, 'convoy.kumodo.io/test-fail=crash', '--overwrite');
+}
 
 /** A Fleet of the members `own`, `a` and `b`, which run version 1. */
 async function fleetOf(kind: 'Deployment' | 'Release'): Promise<Page> {
