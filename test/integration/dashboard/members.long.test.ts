@@ -33,7 +33,7 @@ const linesOf = (page: Page) =>
 async function crash(name: string): Promise<void> {
   // A member is listed as updated before its pod exists.
   const pods = `/api/v1/namespaces/${releases.namespace}/pods`;
-  await releases.cluster.api.waitFor(pods, ({ metadata }) => metadata.labels?.['app'] === name);
+  await releases.cluster.api.waitFor(pods, ({ metadata }) => metadata.name.startsWith(`${name}-`));
   await kubectl('annotate', 'pods', '-l', `app=${name}`, 'convoy.kumodo.io/test-fail=crash', '--overwrite');
 }
 
